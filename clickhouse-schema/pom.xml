@@ -35,7 +35,7 @@
           <execution>
             <id>fixtures</id>
             <goals><goal>test-jar</goal></goals>
-            <configuration><includes><include>**/*Database.class</include><include>**/*Database$*.class</include><include>**/SchemaContract.class</include><include>**/StatementProxy.class</include></includes></configuration>
+            <configuration><includes><include>**/*Database.class</include><include>**/*Database$*.class</include><include>**/SchemaContract.class</include></includes></configuration>
           </execution>
         </executions>
       </plugin>

@@ -1,4 +1,4 @@
-# What counts in the numbers of an organisation. Apply it with: ./hookline catalog apply conf/catalog.yaml
+# Defines what counts in an organisation's metrics. Apply it with: ./hookline catalog apply conf/catalog.yaml
 # Each part is optional. ./hookline catalog show --defaults prints the defaults.
 organisation: acme
 
@@ -14,7 +14,7 @@ working_hours:
     payments: {days: [sun, mon, tue, wed, thu], timezone: Asia/Jerusalem}
 
 # What counts as a deployment. Without this part: the deployment statuses of GitHub and GitLab.
-# Rules that name a repository replace the others there. Reports to the API always count.
+# In a repository that a rule names, only such rules apply. Reports to the API always count.
 deployments:
   - by: deployment_status
   - by: workflow               # each successful run of a workflow
@@ -26,7 +26,8 @@ deployments:
   - {by: tag, repository: acme/sdk, pattern: "v*"}
   - {by: merge, repository: acme/docs, branch: main}
 
-# Environments, beside those that the provider marks and names such as prod-eu. * is any text, and ! excludes.
+# Production environments, in addition to those that the provider marks and to names such as prod-eu. * matches any
+# text, and ! excludes.
 production: [blue, "!eu-canary", "eu-*"]
 
 # Issues of GitHub or Jira with one of these labels or types are incidents.
@@ -44,7 +45,7 @@ rollback_workflows: [Undo]
 # Labels, branches and titles of the pull requests that repair production.
 hotfixes: [urgent-fix]
 
-# Subjects of merge commits, which are no changes.
+# Subject lines of merge commits, which do not count as changes.
 merge_subjects: ["Merged in *"]
 
 # Branches that are cut from the line of development.
@@ -55,7 +56,7 @@ issues:
   dropped: [Not Required]
   bugs: [Defect, kind/bug]
 
-# What the rules got wrong about one incident or deployment. The page of each offers the line to copy.
+# Corrections for single incidents or deployments that the rules got wrong. Their web pages offer the line to copy.
 corrections:
   - {incident: SHOP-7, caused_by: none, why: The cloud provider was down}
   - {deployment: "813", service: checkout, counts: false, why: A test of the pipeline}
@@ -81,7 +82,7 @@ people:
 teams:
   payments: [Ada Lovelace, github:bob]
 
-# Coding agents, beside well-known ones such as Copilot and Claude.
+# Coding agents, in addition to well-known ones such as Copilot and Claude.
 agents: [github:acme-agent]
 
 # Bots with an ordinary account, which the provider does not mark.

@@ -8,7 +8,7 @@
   </parent>
 
   <artifactId>fact-store</artifactId>
-  <description>Keeps the facts in ClickHouse equal to what the objects give.</description>
+  <description>Keeps the facts in ClickHouse up to date as objects change.</description>
 
   <properties>
     <test.reruns>0</test.reruns>

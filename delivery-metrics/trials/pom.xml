@@ -19,7 +19,7 @@
   <dependencies>
     <dependency><groupId>dev.hookline.metrics</groupId><artifactId>metrics-demo</artifactId></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>compile</scope></dependency>
-    <!-- Provided, so that neither host gets the libraries of the other. -->
+    <!-- Provided, so that the chaos suite and the benchmarks do not get each other's libraries. -->
     <dependency><groupId>dev.hookline</groupId><artifactId>chaos-tests</artifactId><version>${project.version}</version><scope>provided</scope></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>benchmarks</artifactId><version>${project.version}</version><scope>provided</scope></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>chaos-tests</artifactId><version>${project.version}</version><scope>test</scope><type>test-jar</type></dependency>

@@ -1,4 +1,4 @@
--- The script of wrk for `hookline bench gateway`. It posts the files request-1, request-2, … of the working directory
+-- The wrk script for `hookline bench gateway`. It posts the files request-1, request-2, … of the working directory
 -- in turn, each time with a new delivery id. Arguments: a new UUID, and a connection's mean pause in milliseconds.
 local requests, sent, head = {}, 0, nil
 

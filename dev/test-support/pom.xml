@@ -9,7 +9,7 @@
   </parent>
 
   <artifactId>test-support</artifactId>
-  <description>JUnit extensions for real servers, containers, and a proxy that injects faults.</description>
+  <description>JUnit extensions for real servers, containers, and proxies that inject faults.</description>
 
   <properties>
     <hookline.layer>${layer.dev}</hookline.layer>

@@ -1,6 +1,6 @@
 // sbom.mjs BOM ECHARTS DIRECTORY: writes sbom.cdx.json and THIRD-PARTY.txt into the archive's directory.
 // BOM is the CycloneDX file of all Maven modules, ECHARTS the npm package in the jar of operations/panels.
-// It keeps what the directory has, and fails if a jar there is not in BOM with its checksum.
+// The output lists only the components that the directory contains. It fails if a jar's checksum is not in BOM.
 import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
@@ -48,7 +48,7 @@ function addNpm(name, version, license, dependent, details = {}) {
   return purl;
 }
 
-// The one file of ECharts contains its dependencies.
+// ECharts is a single file that bundles its dependencies.
 function addECharts() {
   const licenses = { zrender: 'BSD-3-Clause', tslib: '0BSD' };
   const echarts = JSON.parse(execFileSync('tar', ['-xzOf', echartsFile, 'package/package.json']));

@@ -17,7 +17,7 @@
     <hookline.lib>kafka</hookline.lib>
   </properties>
 
-  <!-- Kafka and Flink log through the 1.7 binding, in a lib folder of their own; see docs/adr. -->
+  <!-- Kafka and Flink log through the SLF4J 1.7 binding, in a lib folder of their own; see docs/adr. -->
   <dependencyManagement>
     <dependencies>
       <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>1.7.36</version></dependency>

@@ -11,7 +11,7 @@ SELECT
     if(environment = '', 'production', environment) AS environment,
     url
 FROM v_deployments
--- A workflow that deploys reports no status of its own.
+-- A deployment by workflow has no status events, so its failure time comes from the workflow run.
 LEFT JOIN
 (
     SELECT source, 'workflow' AS method, toString(run_id) AS deployment_id, max(finished_at) AS run_failed_at

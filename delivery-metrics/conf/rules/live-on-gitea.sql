@@ -6,7 +6,7 @@
 -- text: Live in {services} since {since}. {change_url}
 SELECT
     subject, cause, once_keys, at, services, since,
-    -- A ticket can have several changes. Gitea shows a change's URL as its number.
+    -- A ticket can have several changes, so its comment links to the change. Gitea renders the URL as a number.
     multiIf(NOT is_ticket, '', url = '', change, url) AS change_url,
     arrayConcat(['repos'], splitByChar('/', target_repo_name), ['issues', target_number, 'comments']) AS url_path
 FROM internal_live_comments(org = {org:String}, tz = {timezone:String})

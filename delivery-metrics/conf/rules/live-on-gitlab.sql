@@ -6,7 +6,7 @@
 -- text: Live in {services} since {since}. {change_url}
 SELECT
     subject, cause, once_keys, at, services, since,
-    -- A ticket can have several changes. GitLab shows a change's URL as its number.
+    -- A ticket can have several changes, so its comment links to the change. GitLab renders the URL as a number.
     multiIf(NOT is_ticket, '', url = '', change, url) AS change_url,
     ['projects', toString(target_repo_id), if(is_ticket, 'issues', 'merge_requests'), target_number, 'notes'] AS url_path
 FROM internal_live_comments(org = {org:String}, tz = {timezone:String})

@@ -6,7 +6,7 @@
 SELECT
     concat(source, '/pull_request:', toString(id)) AS subject,
     'no review for 2 days' AS cause,
-    -- Days off can make the message later than this time.
+    -- This is the earliest possible time. Days off can delay the message.
     addDays(waiting_since, 2) AS at,
     intDiv(waiting_working_seconds, greatest(1, work_day_seconds)) AS days,
     repo_name,

@@ -49,7 +49,7 @@ SELECT
     top_services.3 AS pending_wait
 FROM
 (
-    -- What happens later in the week adds no team.
+    -- The teams are determined as of Monday morning, so that later activity causes no extra digest.
     SELECT '' AS team
     UNION DISTINCT SELECT owner FROM owners
     UNION DISTINCT SELECT arrayJoin(teams) FROM v_changes
@@ -93,7 +93,7 @@ LEFT JOIN
         plural(changes, 'change'), ', waiting since ', toString(toDate(oldest, {timezone:String}))))) AS top_services
     FROM
     (
-        -- A change waits for its own team, and for the team of the service.
+        -- A waiting change is listed for its own team, and for the team that owns the service.
         SELECT arrayJoin(arrayDistinct(arrayConcat(teams, [owner, '']))) AS team, service, count() AS changes, min(merged_at) AS oldest
         FROM (SELECT teams, merged_at, arrayJoin(pending_services) AS service FROM v_changes WHERE org = {org:String}) AS pending
         LEFT JOIN owners USING service

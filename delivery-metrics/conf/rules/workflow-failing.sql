@@ -23,7 +23,7 @@ FROM
     FROM v_workflow_runs
     WHERE org = {org:String} AND conclusion IN ('success', 'failure', 'timed_out') AND event NOT LIKE 'pull_request%'
         AND started_at > now() - INTERVAL 90 DAY
-        -- Pushes show which branch is the default one.
+        -- Only the default branch counts, which is known from the pushed commits.
         AND (source, repo_id, branch) IN (
             SELECT source, repo_id, branch FROM commits WHERE org = {org:String} AND on_default_branch)
 )

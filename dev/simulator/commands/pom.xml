@@ -9,7 +9,7 @@
   </parent>
 
   <artifactId>simulator-commands</artifactId>
-  <description>Sends simulated webhooks. Adds the commands demo and send.</description>
+  <description>Sends simulated webhooks. Adds the demo command.</description>
 
   <properties>
     <hookline.layer>${layer.dev}</hookline.layer>

@@ -25,7 +25,7 @@ const state = (name) =>
   element("span", { class: "state", "data-level": LEVELS[name] }, capitalized(name));
 const time = (iso) => iso.slice(5, 19).replace("T", " ");
 
-/** Creates a cell of a ResultTable. Sorting and CSV use the value, and the page shows the view. */
+/** Creates a cell of a ResultTable. `value` is used for sorting and CSV export, and `view` is what the page displays. */
 export function cell(value, ...view) {
   return { value, text: String(value ?? ""), view: view.length > 0 && view.flat() };
 }
@@ -131,7 +131,7 @@ function tableCards({ messages, destinations, rules }) {
   ];
 }
 
-/** Replaces only the cards that have changed. */
+/** Renders a response of /api/alerts, replacing only the cards that have changed. */
 function show(response) {
   const cards = response.problem
     ? [card("wide", "Alerts", "", element("p", { class: "none" }, response.problem))]

@@ -1,7 +1,7 @@
 // Calls the console's API: the routes of ConsoleServer.
 import { query } from "./url.js";
 
-/** Fetches JSON. Throws an error with a displayable message; isPermanent means that a retry will not help. */
+/** Fetches JSON. On failure it throws an error with a message for the user, whose `isPermanent` is true if a retry will not help. */
 export async function get(path, parameters, timeoutMs) {
   return JSON.parse(await getText(path, parameters, timeoutMs));
 }
@@ -20,7 +20,7 @@ export async function getText(path, parameters = {}, timeoutMs = 90_000) {
   return response.text();
 }
 
-/** Replaces an exception of ClickHouse by a sentence. */
+/** Turns the text of a ClickHouse exception into a short message for the user. */
 function plainMessage(text) {
   if (text.includes("TIMEOUT_EXCEEDED")) {
     return "The query took too long. Choose a shorter time range, or raise clickhouse.queryTimeout.";
@@ -30,7 +30,7 @@ function plainMessage(text) {
 
 /**
  * Returns a function that starts or restarts polling a task. Polling stops while the page is hidden.
- * The task returns the next delay in milliseconds, or nothing to stop. Its argument reports whether a newer run has started.
+ * The task returns the next delay in milliseconds, or nothing to stop. It receives a function that tells whether a newer run has started.
  */
 export function poller(task) {
   let latestRun = 0;

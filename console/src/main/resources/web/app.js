@@ -24,7 +24,7 @@ const PIPELINE_CARDS = [
   tableSummaryCards,
   alertCards,
 ];
-/** The filters that a page has only if one of its panels uses them. */
+/** The filters that a page offers only if one of its panels uses them. */
 const OPTIONAL_FILTERS = [...plugin.filters, { name: "period", sqlName: "period" }];
 const main = document.querySelector("main");
 const [content, scope, problem] = ["page", "scope", "problem"].map((id) =>
@@ -32,7 +32,7 @@ const [content, scope, problem] = ["page", "scope", "problem"].map((id) =>
 );
 
 let pages;
-/** The latest requested URL and the URL whose cards are shown, both without a plugin's dialog. */
+/** The most recently requested URL, and the URL whose cards are on screen. Both omit the parameter of a plugin's dialog. */
 let requestedUrl, shownUrl;
 /** The response that each card shows, as JSON. */
 const rendered = new WeakMap();
@@ -113,7 +113,7 @@ function setParameter(name, value) {
   history.replaceState(null, "", url);
 }
 
-/** Returns the delay of the next call, if it should come sooner than usual. */
+/** Loads and shows a page's cards. Returns the delay until the next refresh if that should be sooner than usual. */
 async function showCards(page, choices, isOutdated) {
   if (plugin.adaptTo(choices)) {
     shownUrl = null;
@@ -186,12 +186,12 @@ async function showPanels(page, isOutdated) {
   setText(scope, loaded.filter);
   responses.forEach(showCard);
   if (isNewUrl) scrollToAnchor();
-  // A card keeps its old numbers if a refresh fails. Then the page must say that they are old.
+  // A card keeps its previous numbers if a refresh fails, so the page must warn that they are stale.
   const failed = responses.find(({ panel, error }) => error && isLoaded(panel));
   if (failed) throw failed.error;
 }
 
-/** Returns the panel with its table and its filter in words, or with an error. */
+/** Fetches a panel's data. Returns the panel with its table and a description of the applied filter, or with an error. */
 async function loadPanel(panel) {
   try {
     return { panel, ...(await get("panel", { name: panel.name, ...pageFilters() })) };
@@ -237,7 +237,7 @@ function showCard(response) {
   else content.insertBefore(card, plugin.cardAfter(panel));
 }
 
-/** Removes the panels. The pipeline, the refusals and the alerts stay: they need no data. */
+/** Replaces the panels with a message. The pipeline, refusal and alert cards stay, because they do not need stored events. */
 function showMessage(page, text) {
   shownUrl = null;
   setText(scope, "");

@@ -20,7 +20,7 @@ function statusText(matchCount) {
 }
 
 /**
- * Makes an input a combobox. Its placeholder is the name of the empty value.
+ * Turns an input into a combobox. The input's placeholder serves as the label of the empty value.
  * names() returns the choices. onChoose(value) is called only with one of these choices, or with "".
  * Returns a function that sets the value.
  */
@@ -71,7 +71,7 @@ export function combobox(input, names, onChoose) {
     onChoose(value);
   }
 
-  /** Sets the value without a call of onChoose. */
+  /** Sets the value without calling onChoose. */
   function setValue(value) {
     if (value === chosen) return;
     chosen = value;

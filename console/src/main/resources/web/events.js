@@ -66,7 +66,7 @@ export const watchLatestEvents = poller(async (isOutdated) => {
   return REFRESH_MS;
 });
 
-/** Offers the sources and types of the tables' rows. */
+/** Fills the source and type selectors with the values that occur in the given tables. */
 function showChoices({ source, type }, tables) {
   const pairs = tables.flatMap(({ columns, rows }) => {
     const i = columns.findIndex(({ name }) => name === "source");
@@ -114,7 +114,7 @@ function showList(selection, table) {
 
 plugin.objectPages.set("event", { subject: "id", cards: eventCards });
 
-/** Describes a delivery for a list. */
+/** Creates the list item for a delivery. */
 export function deliveryItem({ key, source, event_type, received_at, outcome, summary }) {
   return {
     name: event_type || "Unknown type",
@@ -210,7 +210,7 @@ async function payloadViews(org, event, showsPayloads) {
   ];
 }
 
-/** Indents JSON without parsing it, which would round large numbers. Escapes bidi controls. */
+/** Indents JSON and escapes bidi control characters. It does not parse the JSON, because that would round large numbers. */
 function indented(json) {
   let depth = 0;
   const newLine = () => `\n${"  ".repeat(Math.min(depth, MAX_INDENT))}`;

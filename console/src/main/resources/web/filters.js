@@ -19,10 +19,10 @@ const comboboxSetters = {
   ...Object.fromEntries(plugin.filters.map((filter) => [filter.name, addField(filter)])),
   tz: createCombobox("tz", timeZones),
 };
-/** The filters behind the button "More filters". */
+/** The filters that the "More filters" button reveals. */
 const MORE = [...form.querySelectorAll("[name=more] ~ div [name]")].map(({ name }) => name);
 
-/** Adds a plugin's filter before the field `before`. It suggests the list `choices` of /api/choices. */
+/** Adds a plugin's filter in front of the field named `before`. `choices` names the list in /api/choices that it suggests. */
 function addField({ name, label, title, choices, before }) {
   const input = element("input", { name, placeholder: "All" });
   const field = element("div", {}, element("label", { title }, `${label} `, input));
@@ -34,7 +34,7 @@ function createCombobox(name, suggestions) {
   return combobox(fields[name], suggestions, (value) => navigate(link({ [name]: value })));
 }
 
-/** Returns the browser's zone first. UTC is the empty value, so it is not listed. */
+/** Returns the selectable time zones, with the browser's own first. UTC is not listed, because it is the empty value. */
 function timeZones() {
   const ownZone = Intl.DateTimeFormat().resolvedOptions().timeZone;
   const zones = new Set([ownZone, ...Intl.supportedValuesOf("timeZone")]);
@@ -57,7 +57,7 @@ function mondayOf(day) {
   return addDays(day, -((new Date(day).getUTCDay() + 6) % 7));
 }
 
-/** Returns the last calendar month (1) or quarter (3) that has ended. */
+/** Returns the date range of the last complete calendar month (count = 1) or quarter (count = 3). */
 function lastMonths(count) {
   const [year, month] = today().split("-").map(Number);
   const end = month - 1 - ((month - 1) % count);
@@ -73,7 +73,7 @@ function ranges() {
     "Last 14 days": { from: "14d", to: "" },
     "Last 30 days": { from: "30d", to: "" },
     "Last full month": lastMonths(1),
-    "About 3 months": { from: "", to: "" }, // 90 days, and back to a Monday
+    "About 3 months": { from: "", to: "" }, // 90 days, extended to a Monday
     "Last full quarter": lastMonths(3),
     "Last 365 days": { from: "365d", to: "" },
   };
@@ -128,7 +128,7 @@ export function showFilters(choices, filter) {
 fields.more.addEventListener("click", () => {
   fields.more.ariaExpanded = fields.more.ariaExpanded === "false";
 });
-// After the browser's Back the dates must follow the URL.
+// When the user navigates back, the date fields must be updated from the URL.
 addEventListener("popstate", (event) => {
   if (event.isTrusted) form.querySelector("[type=date]:focus")?.blur();
 });
@@ -141,7 +141,7 @@ form.addEventListener("change", ({ target: { name, type, value } }) => {
     showDays();
     if (value !== CUSTOM) navigate(link({ ...ranges()[value], period: "" }));
   } else if (type === "select-one") {
-    // Another organisation has other names to filter by.
+    // Clear the plugin's filters when the organisation changes, because their values belong to the previous one.
     const cleared = name === "org" ? plugin.filters.map((filter) => [filter.name, ""]) : [];
     navigate(link({ ...Object.fromEntries(cleared), [name]: value }));
   }

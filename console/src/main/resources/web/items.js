@@ -20,7 +20,7 @@ export function linked(text, target) {
   return href ? element("a", { href }, content) : content;
 }
 
-/** Formats a time of the API in the page's zone. A length of 19 includes the seconds. */
+/** Formats an ISO timestamp in the page's time zone. A length of 19 includes the seconds. */
 export function time(iso, length = 16) {
   const format = (timeZone) => new Date(iso).toLocaleString("sv", { timeZone }).slice(0, length); // Swedish has ISO dates
   try {

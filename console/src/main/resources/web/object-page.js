@@ -6,7 +6,7 @@ import { plugin } from "./plugin.js";
 /** The cards that are shown, each with its HTML as it was created. */
 const created = new WeakMap();
 
-/** Shows one of plugin.objectPages. Returns its title. An unknown key or a wrong query is a message, not an error. */
+/** Shows one of plugin.objectPages and returns its title. An unknown key or an invalid query is shown as a message instead of thrown. */
 export async function showObjectPage(page, content, org, isOutdated) {
   let title, cards;
   try {

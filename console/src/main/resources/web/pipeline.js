@@ -1,4 +1,4 @@
-// The drawing of the pipeline, and whether all accepted events are counted. An update changes only texts, so nothing flickers.
+// Draws the pipeline diagram, and shows whether all accepted events are counted. Updates change only text, so nothing flickers.
 import { currentPage, parameter } from "./url.js";
 import { get, poller } from "./api.js";
 import { captionViews } from "./panel.js";
@@ -20,7 +20,7 @@ function part(name, title, purpose) {
   );
 }
 
-/** Creates a figure of the status. In its text, {} stands for the value. */
+/** Creates the element that shows one number of the status. In `text`, {} is the placeholder for the value. */
 function figureView([name, text]) {
   const [prefix, suffix] = text.split("{}");
   const figure = element("strong", { "data-figure": name }, "–");

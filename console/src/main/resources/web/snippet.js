@@ -10,7 +10,7 @@ export function snippet(text, label) {
   );
 }
 
-/** Selects and copies a snippet. Without HTTPS, scripts have no clipboard, so it is only selected. */
+/** Selects and copies a snippet. Without HTTPS the clipboard API is unavailable, so the text is only selected. */
 async function copy(snippetText) {
   getSelection().selectAllChildren(snippetText);
   try {

@@ -1,11 +1,11 @@
-// What arrives from each source of the organisation, and what goes wrong with it.
+// The card that shows, for each of the organisation's sources, how many events arrive and which problems they have.
 import { card, cell, tableCard } from "./alerts.js";
 import { get, poller } from "./api.js";
 import { code, element, replaceIfChanged } from "./dom.js";
 import { parameter } from "./url.js";
 
 const MIN_REFRESH_MS = 5_000;
-/** Counting reads the events of a day. So the pause after a count is this many times as long as the count. */
+/** The delay between refreshes, as a multiple of the last request's duration. Each request scans a day of events. */
 const PAUSE_FACTOR = 30;
 const TITLE = "Sources";
 const ABOUT =

@@ -8,7 +8,7 @@ import { tableView } from "./table.js";
 import { currentPage, parameter } from "./url.js";
 
 const MIN_REFRESH_MS = 10_000;
-/** Counting reads every row. So the pause after a count is this many times as long as the count. */
+/** The delay between refreshes, as a multiple of the last request's duration. Each request scans every row. */
 const PAUSE_FACTOR = 30;
 const NONE = "None yet. docs/connect/own-webhooks.md shows how to turn events into a table.";
 const HEADERS = [
@@ -54,7 +54,7 @@ function summaryCard({ name, about, warning, query, columns, chart }) {
   return created;
 }
 
-/** A rendered chart never equals a new element, so charts are compared by their data. */
+/** Updates a card if it has changed. Charts are compared by their data, because a rendered chart never equals a new element. */
 function update(old, created) {
   if (!created.drawn || old.drawn !== created.drawn) replaceIfChanged(old, created);
 }

@@ -116,7 +116,7 @@ async function list() {
 
 async function events() {
   const table = await get("events", parameters("org", "tz", "entity"));
-  // The ids mean nothing to a reader. The CSV has them.
+  // Hide the event ids, which mean nothing to a reader. The CSV still has them.
   const withoutId = (cells) => cells.filter((_, i) => table.columns[i].name !== "event_id");
   const shown = { ...table, columns: withoutId(table.columns), rows: table.rows.map(withoutId) };
   function payloadLink(row, i) {

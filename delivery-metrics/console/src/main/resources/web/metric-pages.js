@@ -16,9 +16,9 @@ import { link } from "./url.js";
 
 const SEARCH_HINT = "Service, ticket, commit";
 const TRACE_PAGES = ["change", "deployment", "incident", "issue"];
-/** The pages that need no source of delivery metrics. */
+/** The pages that are shown even if none of the organisation's sources feeds the delivery metrics. */
 const EVENT_PAGES = ["pipeline", "setup"];
-/** Without such a source, the Pipeline page starts with these panels and then these cards. */
+/** For such an organisation, the Pipeline page starts with these panels, followed by EVENTS_FIRST. */
 const LEADING_PANELS = ["events", "event-types"];
 const EVENTS_FIRST = [
   sourceCards,

@@ -31,7 +31,7 @@ export async function searchCards(org) {
 
 async function resultCards(result, q, org) {
   const { subjects, issues, changes, deployments, incidents, deliveries, tags } = result;
-  // Only the search for its key finds all changes of a ticket.
+  // A ticket's changes are complete only if the search was for exactly its key.
   const ticket = issues.find(({ key }) => key.toLowerCase() === q.toLowerCase());
   const ticketChanges = changes.filter(
     (change) => ticket && change.issue_keys.includes(ticket.key),
@@ -61,7 +61,7 @@ async function issueCard({ key, title, status }, changes, tags, org) {
   );
 }
 
-/** The API's `tags` has the text and the level of each state. */
+/** Returns the list items of changes. `tags` maps each state to the text and level of its label. */
 function changeItems(changes, tags) {
   return changes.map(({ key, name, title, state, summary, probably_live, longest_wait: wait }) => ({
     name,

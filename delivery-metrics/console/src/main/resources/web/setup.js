@@ -1,4 +1,5 @@
-// The Setup page: what the words of the data mean, which metrics have data, and which events arrive.
+// The Setup page, which shows how Hookline interprets the names in the data ("words", such as
+// environments and workflows), which metrics have data, and which events arrive.
 import { get } from "./api.js";
 import { code, element, replaceIfChanged } from "./dom.js";
 import { snippet } from "./snippet.js";
@@ -6,7 +7,7 @@ import { sourceCards } from "./sources.js";
 import { parameters } from "./url.js";
 
 export const APPLY = "hookline catalog apply catalog.yaml";
-/** How many doubtful words of a list show their edits at once. */
+/** How many doubtful words of a list are initially expanded to show their catalog edits. */
 const MAX_OPEN_WORDS = 2;
 
 export const showCommand = (org) => code(`hookline catalog show ${org} > catalog.yaml`);
@@ -103,7 +104,10 @@ function editView({ effect, instruction, yaml }, name) {
   );
 }
 
-/** A warning links past the card "Your catalog", so each word repeats its first step, `firstStep`. */
+/**
+ * Returns the list item of a word, with its catalog edits. Each item repeats `firstStep` of the
+ * "Your catalog" card, because the link in a warning jumps past that card.
+ */
 function wordView({ name, countText, meaning, decidedBy, doubtful, edits }, i, firstStep) {
   const decider = decidedBy === "nobody" ? "No rule matches" : `Decided by ${decidedBy}`;
   const cells = [
@@ -190,7 +194,7 @@ function stepsCard(title, about, steps) {
   return card("setup-steps", title, about, element("ul", { class: "steps" }, steps.map(stepView)));
 }
 
-/** Opens and closes the words of a new card as the user left them in the shown card. */
+/** Copies which words the user has expanded from the displayed card to its replacement. */
 function keepOpenWords(created) {
   const shown = document.getElementById(created.id)?.querySelectorAll("details") ?? [];
   const isOpen = new Map([...shown].map(({ dataset, open }) => [dataset.word, open]));
@@ -244,7 +248,7 @@ export async function showSources(content, org, isOutdated) {
   return org;
 }
 
-/** Shows the page. Returns the filter in words. */
+/** Shows the page, and returns a description of the applied filter. */
 export async function showSetup(content, org, isOutdated) {
   const [{ metrics, sources, steps }, assumptions] = await Promise.all([
     get("setup", { org }),

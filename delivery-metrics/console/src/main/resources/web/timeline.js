@@ -1,4 +1,4 @@
-// Draws a timeline of the API: its waits to scale, and the same times as a table of steps.
+// Renders a timeline from the API, as a chart with the waits to scale and as a table of steps.
 import { element } from "./dom.js";
 import { linked, plain } from "./items.js";
 
@@ -11,7 +11,10 @@ const PARTS = {
 const percent = (position) => `${position * 100}%`;
 const placed = (from, to) => `--from: ${percent(from)}; --length: ${percent(to - from)}`;
 
-/** Creates the drawing. A screen reader gets each lane's name and value. The times of the bars are in the steps. */
+/**
+ * Returns the card with the chart. A screen reader gets only each lane's name and value, because
+ * the times of the bars are in the table of steps.
+ */
 export function timelineCard({ span, ticks, weekends, lanes, notes }) {
   if (lanes.length === 0) return null;
   const isRunning = lanes.some(({ bars }) => bars.some((bar) => bar.running));
@@ -62,7 +65,7 @@ function axisView(ticks, weekends) {
   );
 }
 
-/** Marks a label that may not fit before the right edge. */
+/** Returns the CSS class for a label that may not fit before the right edge. */
 function edgeClass(position) {
   if (position > 0.94) return "edge";
   return position > 0.86 ? "late" : "";

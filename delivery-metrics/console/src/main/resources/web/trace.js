@@ -58,7 +58,7 @@ function propertiesCard(properties) {
   );
 }
 
-/** The lines that would correct the object. */
+/** Returns the card with the catalog lines that would correct the object, or null if there are none. */
 function correctionsCard(corrections, org) {
   if (corrections.length === 0) return null;
   return element(

@@ -1,4 +1,5 @@
-// Shows the panel findings: the sentences of each finding, its weekly values, and a link to its rows.
+// Renders the Findings panel: each finding's description, its weekly values, and a link to the rows
+// behind it.
 import { capitalized, element, folded } from "./dom.js";
 
 const DAY = new Intl.DateTimeFormat("en-GB", { day: "numeric", month: "short", timeZone: "UTC" });
@@ -8,7 +9,10 @@ const NONE =
   "Nothing was found. That does not mean that all is well: the test misses small shifts, and problems older than 26 weeks.";
 const NOT_TESTED =
   "could be tested, because there is too little data. A test needs 10 weeks with data, and 12 changes or deployments.";
-/** The panels that list the rows of a finding. The rows of a shift are in its explanation. */
+/**
+ * The panel that lists the rows behind each kind of finding. A shift uses its metric's explanation
+ * instead.
+ */
 const LISTS = {
   stall: { panel: "not-yet-live", text: "See what waits" },
   "flaky job": { panel: "jobs", text: "See the jobs" },
@@ -19,7 +23,7 @@ const SHIFTED_ROWS = {
   "lead-time": "See the changes",
   "time-to-first-review": "See the pull requests",
 };
-/** What the bars of a finding's chart are, by its metric. */
+/** The title of a finding's bar chart, by metric. */
 const BARS = {
   "lead-time": "Lead time",
   "time-to-first-review": "Wait for the first review",
@@ -30,8 +34,8 @@ const BARS = {
 };
 
 /**
- * Creates the content of the card. link(changes) returns a URL. A report has no links.
- * If there are findings, the sentence on what was tested is added to the element `explanation`.
+ * Creates the content of the Findings card. link(changes) returns a URL, and is absent in a report.
+ * If there are findings, a sentence on how many metrics were tested is appended to `explanation`.
  */
 export function findingViews({ columns, rows }, link, explanation) {
   if (rows.length === 0) return [element("p", { class: "nothing" }, NOT_COMPUTED)];
@@ -116,7 +120,7 @@ function weeksView({
   // A stall starts after the bar of the last deployment.
   const first = kind === "stall" ? values.findLastIndex(Boolean) + 1 : Math.max(0, sinceWeek);
   const step = 100 / weeks.length;
-  // One extreme week must not flatten the shift.
+  // Cap the scale, so that one extreme week does not make the shift invisible.
   const highest =
     Math.min(Math.max(...values), isShift ? 3 * Math.max(value, previous) : Infinity) || 1;
   const height = (amount) => 1 + 39 * Math.min(1, amount / highest);

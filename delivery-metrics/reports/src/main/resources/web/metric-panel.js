@@ -18,7 +18,10 @@ Object.assign(plugin, {
   csvHeader,
 });
 
-/** Creates a card as panelCard does. state.link(changes) returns a URL; a report has no links. */
+/**
+ * Creates a card like panelCard, with the extras of the delivery metrics. state.link(changes)
+ * returns a URL, and is absent in a report.
+ */
 export function metricPanelCard(panel, state) {
   const { table, link } = state;
   const card = panelCard(panel, {
@@ -53,7 +56,10 @@ function metricViews(panel, table, parts, link) {
   ];
 }
 
-/** Lists the assumptions that could make the numbers wrong. Each leads to its place on Setup. */
+/**
+ * Lists the assumptions that could make the numbers wrong, each with a link to its section of the
+ * Setup page.
+ */
 function warningsView(warnings, link) {
   const wayOut = (list) =>
     link

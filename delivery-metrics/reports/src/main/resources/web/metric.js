@@ -1,5 +1,6 @@
-// Shows a metric with its counts, verdict and trend: as a headline, or as one cell of a table.
-// Only a verdict of the findings gives a colour or an arrow. A difference between two periods may be chance.
+// Renders a metric with its counts, verdict and trend, either as a headline or as one cell of a
+// table. Only a finding gets a colour or an arrow, because a mere difference between two periods
+// may be chance.
 import { capitalized, element } from "./dom.js";
 import { objectLink } from "./url.js";
 
@@ -33,12 +34,15 @@ export function headlineViews({ columns, rows, running }, link) {
   return [view, metricLegend(view)];
 }
 
-/** Explains the mark of an untested value, if the view has one. */
+/** Returns the footnote for the asterisk on untested values, or "" if the view has none. */
 function metricLegend(view) {
   return view.querySelector(".untested") ? element("p", { class: "legend" }, `* ${UNTESTED}.`) : "";
 }
 
-/** Says once for a table how many values of each metric are untested. */
+/**
+ * Returns a footnote for a table that says how many values of each metric had too little data to
+ * test.
+ */
 export function untestedNote({ columns, rows }) {
   const metrics = columns.flatMap(({ name, label }, i) => {
     const verdict = columns.findIndex((column) => column.name === `${name}_verdict`);
@@ -62,7 +66,10 @@ function valueView({ text }, isMarked) {
   return element("span", {}, element("strong", {}, text), isMarked && element("span", mark, "*"));
 }
 
-/** Shows a finding as a link to it, or else with its two values. The arrow of a shift says whether the value rose or fell. */
+/**
+ * Renders a finding as a link if there is an href, and otherwise with the two values that it
+ * compares. For a shift, an arrow shows whether the value rose or fell.
+ */
 function findingView(verdict, metric, href, isRepeated) {
   if (!FINDINGS.includes(verdict?.value)) return null;
   const [since, values] = verdict.text.split(/: (?!.*: )/);
@@ -75,7 +82,10 @@ function findingView(verdict, metric, href, isRepeated) {
   );
 }
 
-/** Returns whether a column belongs to the cell of another one, as lead_time_trend does to lead_time. */
+/**
+ * Returns whether a column is drawn inside another column's cell, as lead_time_trend is in
+ * lead_time.
+ */
 export function isPartOfMetric(columns, { name }) {
   const [, metric] = /^(.+)_(counts|verdict|trend)$/.exec(name) ?? [];
   return [metric, `${metric}_counts`].every((needed) =>
@@ -83,14 +93,19 @@ export function isPartOfMetric(columns, { name }) {
   );
 }
 
-/** Returns a function that draws a row's cell for the column m from m, m_counts, m_verdict and m_trend. Null for other columns. */
+/**
+ * Returns a function that draws a metric's cell from several columns, such as lead_time,
+ * lead_time_counts, lead_time_verdict and lead_time_trend. Returns null if column i is not a
+ * metric.
+ */
 export function metricCells({ columns, rows, running }, i) {
   const indexOf = (wanted) => columns.findIndex(({ name }) => name === wanted);
   const part = (row, n, suffix) => row[indexOf(`${columns[n].name}_${suffix}`)];
   if (indexOf(`${columns[i].name}_counts`) < 0) return null;
   const isTrend = (_, n) => columns[n].name.endsWith("_trend");
   const start = firstPeriod(rows.flatMap((row) => row.filter(isTrend)).map(({ value }) => value));
-  // Counts are written out where they explain a missing value or a share, and only once in a row.
+  // Show the counts only where they explain a missing value or a share, and do not repeat the same
+  // phrase within a row.
   const phrase = (row, n) =>
     (row[n].value === null || (columns[n].unit === "SHARE" && row[n].value > 0)) &&
     part(row, n, "counts")?.text.replace(/[\d,]+/g, "");
@@ -124,7 +139,10 @@ function firstPeriod(trends) {
   );
 }
 
-/** Draws a bar for each period, if enough values are above 0. A missing value is a gap. */
+/**
+ * Draws a sparkline with one bar for each period, and a gap for a missing value. Returns null if
+ * fewer than minBars values are above 0.
+ */
 function sparkline(values, running, minBars = 1) {
   if (values.filter(Boolean).length < minBars) return null;
   const highest = Math.max(...values);

@@ -1,4 +1,4 @@
-// Draws the file that `hookline report` writes. Its data is in the file.
+// Renders the HTML file that `hookline report` writes, from the JSON data embedded in that file.
 import { element, pageTitle, withPlainTimes } from "./dom.js";
 import { metricPanelCard } from "./metric-panel.js";
 

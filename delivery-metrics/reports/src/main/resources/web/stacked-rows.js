@@ -3,7 +3,10 @@ import { sum } from "./chart.js";
 import { capitalized, duration, element, folded } from "./dom.js";
 import { linkedText } from "./table.js";
 
-/** Creates a bar for each row, from the parts of its lead time. The name leads to the row's page. */
+/**
+ * Creates a bar for each row, stacked from the parts of its lead time. The row's name links to its
+ * page.
+ */
 export function stackedRowsView(panel, { columns, rows }) {
   const [title, lead, note] = ["title", "lead_seconds", "note"].map((name) =>
     columns.findIndex((column) => column.name === name),

@@ -1,6 +1,9 @@
--- The changes that match a filter, counted or not. internal_dora_metrics and internal_dora_groups repeat this filter.
--- A change of several services has one row: with the chosen service's deployment, or else with the first one.
--- Until a service deploys the change, its row in fact_changes stands for all its services.
+-- The changes that match a filter, whether they count or not. internal_dora_metrics and internal_dora_groups repeat
+-- this filter.
+--
+-- A change that belongs to several services has one row, which shows the deployment of the selected service, or the
+-- first deployment if no service is selected. Until a service deploys the change, its row in fact_changes applies to
+-- all its services.
 CREATE VIEW ${database}.internal_dora_changes AS
 SELECT
     *,

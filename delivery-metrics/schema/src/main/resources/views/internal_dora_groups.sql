@@ -1,10 +1,12 @@
--- The DORA metrics of each service or team: what internal_dora_metrics gives with that filter, for all of them in one scan.
--- It also has the wait for the first review, in working time.
+-- The DORA metrics of every service or team in one scan. The values equal those of internal_dora_metrics filtered by
+-- that service or team, plus the wait for the first review in working time.
 --
--- `each` is service or team. A name has the rows total and before, if anything happened in them. A change that does not
--- count still gives its services a row. The columns that end with _trend have the first 32 periods.
+-- The `each` parameter is service or team. Each name has a row for the span total and one for the span before, if
+-- anything happened in that span. Even a change that does not count gives its services a row. The columns that end with
+-- _trend contain the first 32 periods.
 --
--- It repeats the filters of internal_dora_deployments and internal_dora_changes: nested parameterized views take long to plan.
+-- The filters of internal_dora_deployments and internal_dora_changes are repeated here, because nested parameterized
+-- views are slow to plan.
 CREATE VIEW ${database}.internal_dora_groups AS
 SELECT name, if(is_before, 'before', 'total') AS span, * EXCEPT (name, is_before)
 FROM

@@ -1,10 +1,11 @@
--- The DORA metrics of one filter. One scan gives three kinds of rows, which the column span names:
+-- The DORA metrics for one filter. One scan gives three kinds of rows, which the span column tells apart:
 --
 --   period   each day, week, month, quarter or year between `from` and `to`
 --   total    all of that time
 --   before   the time between `before` and `from`, if anything counts in it
 --
--- It repeats internal_dora_deployments, internal_dora_changes and internal_days: nested parameterized views take long to plan.
+-- The logic of internal_dora_deployments, internal_dora_changes and internal_days is repeated here, because nested
+-- parameterized views are slow to plan.
 CREATE VIEW ${database}.internal_dora_metrics AS
 SELECT
     multiIf(grouping(period_start) = 0, if(is_before, '', 'period'), is_before, 'before', 'total') AS span,

@@ -1,5 +1,5 @@
--- The changes of internal_dora_changes, each once, with the type and the epic that it counts for.
--- A change counts for the oldest of its known tickets. A sub-task counts as its parent, if that is known.
+-- The changes of internal_dora_changes, each with the issue type and the epic to which it is attributed. A change that
+-- names several known tickets is attributed to the oldest. A sub-task is replaced by its parent, if that is known.
 CREATE VIEW ${database}.internal_effort AS
 WITH
     changes AS (
@@ -14,7 +14,7 @@ WITH
             if(epic_key = parent_key, parent_title, NULL) AS epic_name
         FROM ${database}.fact_issues FINAL
         WHERE org = {org:String}),
-    -- Each use of a CTE runs it again. These keys need no FINAL, because a further key does no harm.
+    -- ClickHouse runs a CTE again for each use. The subquery needs no FINAL, because an extra key does no harm.
     named_tickets AS (
         SELECT * FROM tickets WHERE issue_key IN (
             SELECT arrayJoin(issue_keys) FROM ${database}.fact_changes

@@ -1,4 +1,4 @@
--- The checks of the commits in a range, with the columns that their explanations share.
+-- The CI checks of the commits in a time range, with the columns that all explanations of CI metrics share.
 CREATE VIEW ${database}.internal_explained_checks AS
 SELECT
     checked_at AS at,
@@ -18,7 +18,7 @@ JOIN
 (
     SELECT * FROM ${database}.v_commit_checks
     WHERE org = {org:String} AND checked_at >= {from:DateTime64(3, 'UTC')} AND checked_at < {to:DateTime64(3, 'UTC')}
-        -- This keeps the view from grouping all history.
+        -- This condition keeps v_commit_checks from aggregating the whole history.
         AND head_sha IN (
             SELECT head_sha FROM ${database}.fact_workflow_runs
             WHERE org = {org:String} AND started_at >= {from:DateTime64(3, 'UTC')} AND started_at < {to:DateTime64(3, 'UTC')})

@@ -1,7 +1,7 @@
 -- The URL of each stored version of a job. The highest version is the current one.
 --
--- URLs are 70 % of the bytes that the panel jobs would read. So it aggregates without them, and looks up its URLs here.
--- Without FINAL, ClickHouse reads the URLs only of the granules that have these jobs.
+-- URLs are 70 % of the bytes that the jobs panel would read, so the panel aggregates without them and then looks up the
+-- few that it shows here. The view omits FINAL, so that ClickHouse reads URLs only from the granules with those jobs.
 CREATE VIEW ${database}.internal_job_urls
 (
     org         LowCardinality(String) COMMENT 'organisation',

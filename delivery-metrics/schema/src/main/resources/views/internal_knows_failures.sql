@@ -1,8 +1,9 @@
--- Whether a failure rate of 0 says something: the organisation has an incident, a failed deployment or rework.
--- If it has an incident, only the deployments of a chosen repository or service are read.
+-- Whether failures are tracked at all, so that a change failure rate of 0 is meaningful. That is the case if the
+-- organisation has an incident, a failed deployment or rework. If it has an incident, only the deployments of the
+-- selected repository or service are read.
 --
--- Git knows no incidents, so the failures of other repositories say nothing about a chosen repository or service
--- whose deployments are all tags of a clone.
+-- A git clone has no incidents. So if all deployments of the selected repository or service are tags of a clone, only
+-- its own failures count, and not those of other repositories.
 CREATE VIEW ${database}.internal_knows_failures AS
 WITH
     (SELECT count() FROM ${database}.fact_incidents FINAL WHERE org = {org:String}) > 0 AS has_incident,

@@ -1,9 +1,11 @@
--- The comments that the deployments of the last 2 days call for: one for each change, deployment, and pull request or ticket.
--- The rules live-on-* send them. delivery-metrics/docs/digest-and-comments.md#comments has the conditions.
+-- The "Live in ..." comments that are due for the deployments of the last 2 days. There is one row for each combination
+-- of change, deployment, and pull request or ticket. The live-on-* rules send them, and
+-- delivery-metrics/docs/digest-and-comments.md#comments has the conditions.
 CREATE VIEW ${database}.internal_live_comments AS
 WITH
     now() - INTERVAL 2 DAY AS oldest,
-    -- A webhook reported a deployment if webhooks of its provider, and no imported events, lie within a minute of it.
+    -- Imported deployments get no comment. A deployment counts as reported by a webhook if its provider has webhooks,
+    -- and no imported events, within a minute of it.
     webhook_minutes AS
     (
         SELECT source, intDiv(toUnixTimestamp(event_time), 60) + arrayJoin([-1, 0, 1]) AS minute
@@ -40,7 +42,7 @@ WITH
                 AND (source, intDiv(toUnixTimestamp(succeeded_at), 60)) IN (SELECT source, minute FROM webhook_minutes))
         GROUP BY source, repo_id, repo_name, number, id, change_key, url, issue_keys, deployment
     ),
-    -- Anybody can write "Fixes other/repository#1". So only the organisation's own issues get a comment.
+    -- Only the organisation's own issues get a comment, because anybody can write "Fixes other/repository#1".
     tickets AS
     (
         SELECT issue_key, source AS ticket_source, id AS ticket_id, repo_id AS ticket_repo_id, project
@@ -56,7 +58,9 @@ SELECT
     if(is_ticket, splitByChar('#', target_key)[-1], toString(assumeNotNull(number))) AS target_number,
     concat(provider, if(is_ticket, concat('/issue:', toString(ticket_id)), concat('/pull_request:', id))) AS subject,
     concat(change_key, ' by ', deployment) AS cause,
-    -- A service can be renamed, and a link can move. A service with the name of its repository follows that name.
+    -- There is a key for each service and one for the deployment, so that no comment is repeated if a service is
+    -- renamed or the change is linked to another deployment. The name is left out if it is that of the repository, so
+    -- the key survives a rename of the repository.
     arrayPushBack(arrayMap(name -> concat(change_key, ' in ', if(name = repo_name, '', name)), shipped_services), cause) AS once_keys,
     at,
     shipped_services AS services,

@@ -1,6 +1,8 @@
--- The rows of internal_reported_services, with what deployed_from needs. If no name fits, manifests, code and directory have a placeholder.
--- code_repository is the service's own repository, or else a repository whose name is part of the service's name.
--- path is a directory of commit_repository that is named after the service or its code. A directory of production comes first.
+-- The rows of internal_reported_services, with suggested values for the catalog's deployed_from setting.
+--
+-- code_repository is the service's own repository, or else a repository whose name is part of the service's name. path
+-- is a directory of commit_repository that is named after the service or its code repository, preferably one for
+-- production. The manifests, code and directory columns show a placeholder if no value was found.
 CREATE VIEW ${database}.internal_manifest_paths AS
 WITH
     full_name -> lowerUTF8(splitByChar('/', full_name)[-1]) AS short_name,

@@ -1,5 +1,6 @@
--- The deployments that match a filter, have changes of several teams, and whose service has no team.
--- Each counts only for the team with most of its changes. The filter selects a deployment for each team that has a change in it.
+-- The deployments that contain changes of several teams although their service has no owning team, counted by service.
+-- Each counts only for the team with the most changes in it, but the team filter here matches every team that has a
+-- change in it.
 CREATE VIEW ${database}.internal_mixed_deployments AS
 SELECT service, any(repo_name) AS repository, count() AS deployments, topK(1)(teams[1])[1] AS usual_team
 FROM ${database}.internal_dora_deployments(

@@ -1,5 +1,6 @@
--- One row that counts the reported deployments which match a filter and may be wrong, by reason.
--- Flux's first event of a service may repeat an old revision. Such events are counted if they are over a tenth of all.
+-- One row with the numbers of deployments from the API or Flux that match a filter and may be wrong, by reason. Flux's
+-- first event for a service may only repeat an old revision. first_events counts these events, but only if they are
+-- more than a tenth of all deployments.
 CREATE VIEW ${database}.internal_reported_deployments AS
 SELECT
     countIf(problem = 'manifests') AS of_manifests,

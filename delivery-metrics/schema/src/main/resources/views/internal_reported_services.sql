@@ -1,6 +1,9 @@
--- The services whose reported deployments may be compared with the wrong repository, judged by their latest 20 of a period.
--- The problem is manifests if most of the commits are another repository's, or if Flux reports them for several services.
--- It is guessed if only a commit ties the service to its repository. commit_repository has the commits; it is empty if it is not known.
+-- The services whose deployments from the API or Flux may be matched with the wrong repository, judged by each
+-- service's latest 20 deployments in a period.
+--
+-- The problem is 'manifests' if most of the reported commits belong to another repository, or if Flux reports them for
+-- several services. It is 'guessed' if only a commit connects the service with its repository. commit_repository is the
+-- repository that contains the commits, or empty if that is unknown.
 CREATE VIEW ${database}.internal_reported_services AS
 SELECT
     service,

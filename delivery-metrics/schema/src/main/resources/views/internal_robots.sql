@@ -1,7 +1,11 @@
--- The accounts that count as humans and behave like robots, in the role author or reviewer.
--- Such an account has at least 20 and over a tenth of the changes or first reviews, of the organisation or of one repository.
--- Its median time is under 5 minutes, and under a tenth of the others'. An account that the catalog gives to a person is no robot.
--- The repository, the team and the service only decide which of its changes or first reviews the column selected counts.
+-- The accounts that count as humans but behave like bots. The role parameter is author or reviewer.
+--
+-- Such an account has at least 20, and more than a tenth, of the changes or first reviews in the organisation or in one
+-- repository. Its median time is under 5 minutes, and under a tenth of that of the other accounts. An account that the
+-- catalog assigns to a person is never listed.
+--
+-- The repository, team and service filters affect only the selected column, which counts the matching changes or first
+-- reviews.
 CREATE VIEW ${database}.internal_robots AS
 SELECT
     robot.1 AS account,
@@ -34,7 +38,8 @@ FROM
                 WHERE {role:String} = 'author' AND org = {org:String} AND counted AND lead_seconds IS NOT NULL
                     AND deployed_at >= {from:DateTime64(3, 'UTC')} AND deployed_at < {to:DateTime64(3, 'UTC')}
                 UNION ALL
-                -- A robot may be first every time. So the others' time is that of each account's first review of a pull request.
+                -- A bot may always be the first reviewer, so the time of each account is measured to its own first
+                -- review of a pull request.
                 SELECT
                     request.repo_id, any(request.services), any(request.teams), concat(request.source, ':', reviewer.login),
                     assumeNotNull(min(dateDiff('second', request.ready_at, review.submitted_at))),

@@ -1,4 +1,4 @@
--- Each series that the last computation of the findings looked at.
+-- Each series that the last computation of the findings tested, with the verdict.
 CREATE VIEW ${database}.internal_series
 (
     org          LowCardinality(String) COMMENT 'organisation',

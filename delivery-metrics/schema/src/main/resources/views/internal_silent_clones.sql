@@ -1,5 +1,6 @@
--- The services that are known only from a git clone, and have neither a failure nor rework.
--- As in internal_knows_failures, their failures are unknown. The cheap test without FINAL spares most organisations the scan.
+-- The services that are known only from a git clone, and have neither a failure nor rework. As in
+-- internal_knows_failures, their failure rate is unknown rather than 0. The cheap subquery without FINAL skips the scan
+-- for organisations without a clone.
 CREATE VIEW ${database}.internal_silent_clones AS
 SELECT service FROM ${database}.fact_deployments FINAL
 WHERE org = {org:String} AND ({repo_id:UInt64} = 0 OR repo_id = {repo_id:UInt64})

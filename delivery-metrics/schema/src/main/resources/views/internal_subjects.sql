@@ -1,4 +1,4 @@
--- The names that the filters service and team accept, without "no team".
+-- The names that the service and team filters accept, apart from "no team".
 CREATE VIEW ${database}.internal_subjects
 (
     org  LowCardinality(String) COMMENT 'organisation',
@@ -9,7 +9,7 @@ SELECT DISTINCT org, kind, name
 FROM
 (
     SELECT org, 'service' AS kind, service AS name FROM ${database}.fact_deployments FINAL
-    -- FINAL is slow, so it reads only the scopes that may have a further service.
+    -- FINAL is slow, so read only the scopes that may have a service which v_services lacks.
     WHERE (org, scope) IN (
         SELECT DISTINCT org, scope FROM ${database}.fact_deployments
         WHERE service <> '' AND (org, service) NOT IN (SELECT org, service FROM ${database}.v_services))

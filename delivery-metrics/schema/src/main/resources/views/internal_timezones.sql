@@ -1,4 +1,5 @@
--- The time zone of each organisation that has a catalog. Rules can ask for it. Without a row, it is UTC.
+-- The time zone of each organisation that has a catalog, which alert rules can also use. An organisation without a row
+-- uses UTC.
 CREATE VIEW ${database}.internal_timezones
 (
     org      LowCardinality(String) COMMENT 'organisation',

@@ -1,5 +1,6 @@
--- The changes that match a filter, and that came with a push of which Gitea listed only the newest commits.
--- A push is complete once the worker has fetched its commits. The prefix of their event id is Push.FETCHED_COMMITS_PREFIX.
+-- The number of changes per repository that match a filter and arrived in a truncated push, of which Gitea listed only
+-- the newest commits. A push no longer counts as truncated once the worker has fetched its commits, in an event whose
+-- id starts with Push.FETCHED_COMMITS_PREFIX.
 CREATE VIEW ${database}.internal_truncated_changes AS
 SELECT repo_name, count() AS changes
 FROM ${database}.internal_dora_changes(

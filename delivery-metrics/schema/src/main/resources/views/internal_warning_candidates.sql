@@ -1,12 +1,13 @@
--- One row that says whether internal_truncated_changes, internal_reported_deployments or internal_robots may find something.
--- Planning these views costs more than the scans here, which need no FINAL. So the limits here are wider than theirs.
+-- A cheap pre-check, whose one row tells whether internal_truncated_changes, internal_reported_deployments or
+-- internal_robots may return something. Merely planning those views costs more than these scans. The scans omit FINAL
+-- and are approximate, so their thresholds are looser than those of the views.
 CREATE VIEW ${database}.internal_warning_candidates AS
 SELECT
     (SELECT count() FROM ${database}.pushes WHERE org = {org:String} AND source = 'gitea' AND ({repo_id:UInt64} = 0 OR repo_id = {repo_id:UInt64})) > 0 AS has_gitea,
     (SELECT count() FROM ${database}.fact_deployments
      WHERE org = {org:String} AND succeeded_at >= {from:DateTime64(3, 'UTC')} AND ({service:String} = '' OR service = {service:String})
         AND (method = 'flux' OR (method = 'api' AND (is_repository_guessed OR sha IS NULL OR service IN (
-            -- A commit of another repository leaves only links by time.
+            -- If the reported commits belong to another repository, changes can be linked to deployments only by time.
             SELECT service FROM ${database}.fact_changes WHERE org = {org:String} AND deployed_at >= {from:DateTime64(3, 'UTC')}
             GROUP BY service HAVING avg(link_method = 'time') > 0.25))))) > 0 AS has_reports,
     (SELECT count() FROM (

@@ -1,5 +1,5 @@
 -- Each account with its kind and its person, according to the catalog.
--- The catalog may name it by a former login, unless another account has that login now.
+-- The catalog may refer to an account by a former login, unless another account has that login now.
 CREATE VIEW ${database}.v_accounts
 (
     org        LowCardinality(String) COMMENT 'organisation',

@@ -1,6 +1,8 @@
--- The checks of each commit: the runs that a push, a pull request or a merge queue started for it.
--- A run has the result of its last attempt. It has the times of its longest, because a re-run may repeat only one job.
--- Of the runs with the same workflow and event, the one that was started last decides, unless it was skipped.
+-- The CI checks of each commit, which are the workflow runs that a push, a pull request or a merge queue started for
+-- it.
+--
+-- A run has the result of its last attempt, but the durations of its longest attempt, because a re-run may repeat only
+-- one job. Among runs with the same workflow and event, the last one that was not skipped is the deciding run.
 CREATE VIEW ${database}.v_commit_checks
 (
     org            LowCardinality(String) COMMENT 'organisation',
@@ -45,7 +47,8 @@ FROM
             argMax((if(workflow_id = 0, toString(workflow), toString(workflow_id)),
                 if(event = 'pull_request_sync', 'pull_request', toString(event))), attempt) AS workflow_and_event,
             max(attempt) AS attempts,
-            -- A run that waits for an approval is unfinished. But a pipeline of GitLab at a manual job has passed its tests.
+            -- A run that waits for an approval is unfinished, but a GitLab pipeline that waits at a manual job has
+            -- passed its tests.
             argMax(transform(if(source = 'gitlab' AND conclusion = 'action_required', 'success', ifNull(toString(conclusion), '')),
                 ['failure', 'timed_out', 'startup_failure', 'cancelled', 'stale', 'success', 'neutral', 'skipped'],
                 [1, 1, 1, 2, 2, 4, 4, 5], 3), attempt) AS result,
@@ -54,7 +57,8 @@ FROM
             if(argMax(run_seconds IS NULL, attempt), NULL, max(run_seconds)) AS longest,
             max(queued_seconds) AS longest_wait
         FROM ${database}.fact_workflow_runs FINAL
-        -- Gitea calls a push to a pull request pull_request_sync. GitLab calls the checks of another CI server external.
+        -- pull_request_sync is Gitea's event for a push to a pull request, and external is GitLab's for the checks of
+        -- another CI server.
         WHERE event IN ('push', 'pull_request', 'pull_request_target', 'pull_request_sync', 'merge_group', 'external') AND head_sha <> ''
         GROUP BY org, source, repo_id, repo_name, head_sha, run_id
     ) AS run

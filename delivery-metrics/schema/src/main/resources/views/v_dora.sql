@@ -2,7 +2,8 @@
 --
 -- Call it as SELECT * FROM v_dora(org = 'acme', service = '', team = '', period = 'week', `from` = today() - 28, `to` = now())
 --
--- An empty period gives one row for all of the time. A Nullable parameter is optional, and has the default of the read API.
+-- With period = '', the result is one row for the whole range. The Nullable parameters are optional, and have the same
+-- defaults as in the read API.
 CREATE VIEW ${database}.v_dora AS
 SELECT
     if(span = 'total', toDate(ifNull({from:Nullable(DateTime64(3, 'UTC'))},

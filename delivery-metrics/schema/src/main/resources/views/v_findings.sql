@@ -1,4 +1,4 @@
--- What changed and since when, as the last computation found it. delivery-metrics/docs/findings.md describes the method.
+-- The findings of each organisation's last computation. delivery-metrics/docs/findings.md describes the method.
 CREATE VIEW ${database}.v_findings
 (
     org            LowCardinality(String) COMMENT 'organisation',

@@ -1,5 +1,5 @@
--- The pull requests that are open, ready and not approved, without those of bots. Each has waited for its next_actor
--- from waiting_since until the time `at`, which is now by default.
+-- The pull requests that are open, ready for review and not approved, except those of bots. The wait for next_actor is
+-- measured from waiting_since until the `at` parameter, which defaults to now.
 --
 -- Call it as SELECT * FROM v_review_queue()
 --
@@ -11,7 +11,7 @@ CREATE VIEW ${database}.v_review_queue AS
 WITH
     assumeNotNull(waiting_since) AS wait_start,
     ifNull({at:Nullable(DateTime)}, now()) AS wait_end,
-    -- Both ends of the wait, in local seconds from the start of work on the Monday before 1970.
+    -- Both ends of the wait, in seconds of local time since the start of work on the last Monday before 1970.
     arrayMap(
         time -> toInt64(toDateTime(toString(time, if(work_timezone = '', 'UTC', toString(work_timezone))), 'UTC'))
             - work_start_seconds + 3 * 86400,

@@ -1,5 +1,5 @@
--- Each change once for each of its services, with that service's deployment and lead time.
--- Until a service deploys the change, its row in fact_changes stands for all its services.
+-- One row for each change and each of its services, with that service's deployment and lead time. Until a service
+-- deploys the change, its row in fact_changes applies to all its services.
 CREATE VIEW ${database}.v_service_changes
 (
     org            LowCardinality(String) COMMENT 'organisation, from the URL of the webhook',

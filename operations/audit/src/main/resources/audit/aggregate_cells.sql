@@ -1,4 +1,4 @@
--- Both numbers of every cell (org, source, person, hour, metric): recounted from the payloads, and stored as
+-- Two values for every cell (org, source, person, hour, metric): one recounted from the payloads, and the stored one as
 -- v_employee_metrics_hourly shows it. A cell that one side lacks is 0 there.
 --
 -- A cell is unverified, and not compared, if one of its events cannot be recounted: the payload is NULL or not readable,

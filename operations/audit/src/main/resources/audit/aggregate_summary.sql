@@ -1,4 +1,4 @@
--- The number of cells, and the first of those that differ, earliest hours first.
+-- Counts the cells, and describes the first few that differ, earliest hours first.
 SELECT
     count() AS cells,
     countIf(unverified) AS unverified_cells,

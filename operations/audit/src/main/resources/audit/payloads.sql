@@ -1,4 +1,5 @@
--- Events with their JSON, and whether ClickHouse can read it. Without those that the job counted for nobody by its setting.
+-- The events with their JSON, and whether ClickHouse can parse it. Events for which the job's settings turned the hourly
+-- activity off are left out.
 SELECT *, isValidJSON(body) AS readable
 FROM
 (

@@ -1,4 +1,4 @@
--- If two answers in a row are equal, nothing is being written.
+-- Row counts that change with every write. If two consecutive results are equal, nothing is being written.
 SELECT
     (SELECT count() FROM normalized_events WHERE ${in_range}) AS physical_rows,
     (SELECT count() FROM v_events WHERE ${in_range}) AS rows,

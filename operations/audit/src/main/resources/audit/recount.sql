@@ -3,8 +3,8 @@
 -- These are the rules of docs/reference/events.md#hourly-activity-per-person in SQL, and no code is shared with the job. If a rule is wrong on one side, the
 -- two numbers differ.
 WITH
-    -- A time in milliseconds since 1970: ISO 8601 with an offset, or an integer of units with so many milliseconds each.
-    -- NULL for anything else, before 1970 and from 2100 on.
+    -- Parses a time into milliseconds since 1970. The text is ISO 8601 with an offset, or an integer that is multiplied by
+    -- `unit` (1000 for seconds). The result is NULL for anything else, and for times before 1970 or from 2100 on.
     ((text, unit) -> arrayFirst(ms -> ms >= 0 AND ms < 4102444800000, [multiIf(
         match(text, '^[0-9]{1,13}$'),
             toInt64OrNull(text) * unit,

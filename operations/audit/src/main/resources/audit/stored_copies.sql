@@ -1,5 +1,5 @@
--- Events with more than one stored row, and the number of insert blocks they came in. One block: the server took it
--- twice. Several: the record was read from Kafka again.
+-- Events with more than one stored row, and the number of insert blocks that these rows came in. With one block, ClickHouse
+-- accepted the same insert twice. With several, the job read the record from Kafka again.
 SELECT
     min(kafka_partition) AS in_partition,
     min(kafka_offset) AS at_offset,

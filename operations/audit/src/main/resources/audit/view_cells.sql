@@ -1,4 +1,4 @@
--- Both numbers of every cell (org, source, event type, hour): counted over the events, and as v_events_by_hour shows it.
+-- Two values for every cell (org, source, event type, hour): one recounted from the events, and one from v_events_by_hour.
 -- A cell that one side lacks has 0 events and no average there.
 --
 -- A cell with an event beyond the audited offsets is unverified, and not compared: the event may be in the table and not

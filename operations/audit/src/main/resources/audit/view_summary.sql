@@ -1,4 +1,4 @@
--- The number of compared cells, and the first of those that differ, earliest hours first.
+-- Counts the compared cells, and describes the first few that differ, earliest hours first.
 SELECT
     countIf(NOT unverified) AS cells,
     countIf(unverified) AS unverified_cells,

@@ -3,12 +3,17 @@ import { capitalized, duration, element } from "./dom.js";
 
 const DARK = matchMedia("(prefers-color-scheme: dark)");
 const PHONE = matchMedia("(max-width: 580px)");
-/** The distances in seconds between the lines of a time axis. Longer distances are whole days. */
+/**
+ * The possible intervals between the grid lines of a duration axis, in seconds. Longer intervals
+ * are whole days.
+ */
 const TIME_STEPS = [1, 5, 15, 60, 120, 300, 900, 1_800, 3_600, 7_200, 14_400, 21_600, 43_200];
 const SYMBOLS = ["circle", "diamond", "rect"];
 const MONTHS = "Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec".split(" ");
 
-/** Renders once it has a size, and disposes of the chart when it is removed. */
+/**
+ * A custom element that renders an ECharts chart once it has a size, and disposes of it on removal.
+ */
 class Chart extends HTMLElement {
   #chart;
   #draw = () => this.#chart?.setOption(this.options());
@@ -32,7 +37,8 @@ class Chart extends HTMLElement {
   }
 }
 
-// ECharts is loaded last, while the first requests are already running.
+// Define the element only now, because ECharts is loaded last, while the first requests are already
+// running.
 addEventListener("DOMContentLoaded", () => customElements.define("hookline-chart", Chart));
 
 /** Creates a chart from a table. A click on a bar or point calls the optional open(row, column). */
@@ -44,7 +50,10 @@ export function chartView(panel, table, open) {
   });
 }
 
-/** Returns the lines and the labels of the y axis. Durations read as they do in the tables. */
+/**
+ * Returns the grid interval and label format of the y axis. Durations are formatted as in the
+ * tables.
+ */
 function valueScale(panel, table) {
   const { unit } = table.columns[1];
   if (unit === "SHARE") return { formatter: "{value} %" };
@@ -61,7 +70,10 @@ function valueScale(panel, table) {
   };
 }
 
-/** Working time has no days. The caption says "working", for which a phone's axis has no room. */
+/**
+ * Formats working time for an axis, in hours rather than days. It omits the word "working", which
+ * is in the caption and would not fit on a phone.
+ */
 function workingDuration(seconds) {
   return seconds < 86_400 ? duration(seconds) : `${seconds / 3_600} h`;
 }
@@ -121,13 +133,16 @@ function series(panel, { columns, rows }, divisor, running) {
   });
 }
 
-/** Draws the running period as a pale bar. */
+/** Returns a bar series. A period that has not ended is drawn as a pale bar. */
 function barSeries(common, isStacked, running) {
   if (running) common.data.at(-1).itemStyle = { opacity: 0.4 };
   return { ...common, type: "bar", stack: isStacked ? "all" : undefined, barMaxWidth: 36 };
 }
 
-/** Draws the running period as a hollow point at the end of a dashed line, which is a second series. */
+/**
+ * Returns a line series. A period that has not ended is drawn by a second series, as a hollow point
+ * at the end of a dashed line.
+ */
 function lineSeries(common, symbol, running) {
   const { data, color } = common;
   const line = {
@@ -149,7 +164,10 @@ function lineSeries(common, symbol, running) {
   return [line, { ...line, data: [...start, last], lineStyle: { type: [3, 3], opacity: 0.7 } }];
 }
 
-/** Returns which labels the x axis shows, and how: those of some periods, or all names. */
+/**
+ * Returns the label options of the x axis, which labels only some periods, but every named
+ * category.
+ */
 function labelLayout({ columns, rows }) {
   if (columns[0].name === "period_start") {
     // Labels are counted from the end, so that the running period always has a label.

@@ -4,7 +4,11 @@ import { plugin } from "./plugin.js";
 
 const UNITS = { SECONDS: "seconds", WORKING_SECONDS: "working seconds", SHARE: "share of 1" };
 const TIMESTAMP = /^\d{4}-\d\d-\d\d[ T]\d\d:\d\d:\d\d(\.\d+)?Z?$/;
-/** Where a formula could start. A spreadsheet with another separator also starts a cell after a semicolon, tab or line break. */
+/**
+ * Matches the positions at which a spreadsheet could see the start of a formula. These include
+ * positions after a semicolon, tab or line break, which start a cell under other separator
+ * settings.
+ */
 const FORMULA = /^(?=[\t\r\n])|(?<=^|[;\t\r\n])(?=[\s\p{C}"]*[=+\-@＝＋－＠﹦﹢﹣﹫])/gu;
 
 /** Formats a field. Quotes a text, and puts an apostrophe before anything that looks like a formula. */
@@ -25,7 +29,10 @@ function header({ columns, rows }, i) {
   return suffix ? `${label} (${suffix})` : label;
 }
 
-/** Returns a file with the raw values, without link columns. The byte order mark tells Excel that it is UTF-8. */
+/**
+ * Returns a table's raw values as CSV, without the link columns. The byte order mark tells Excel
+ * that it is UTF-8.
+ */
 function csv(table) {
   const kept = [...table.columns.keys()].filter(
     (i) => !/(^|_)link$/.test(table.columns[i].name) && plugin.isInCsv(table.columns[i]),

@@ -17,7 +17,10 @@ export function element(tag, attributes = {}, ...children) {
 
 export const code = (text) => element("code", {}, text);
 
-/** Shows the first rows of a long table or list, and a button for the others. style.css repeats shownRows. */
+/**
+ * Collapses a long table or list to its first rows, with a button that shows the rest. The numbers
+ * in shownRows must match style.css.
+ */
 export function folded(list, isShort) {
   const [shownRows, maxUnfoldedRows] = isShort ? [4, 5] : [10, 14];
   const count = list.querySelectorAll("tbody tr, li").length;
@@ -64,7 +67,10 @@ export function capitalized(text) {
   return text.charAt(0).toUpperCase() + text.slice(1);
 }
 
-/** Returns the title of a directory of panels, such as "Pipeline". Two letters are an abbreviation. */
+/**
+ * Returns the title of a page from its directory name, such as "Pipeline". A two-letter name is an
+ * abbreviation, such as "CI".
+ */
 export function pageTitle(page) {
   return page.length === 2 ? page.toUpperCase() : capitalized(page.replaceAll("-", " "));
 }

@@ -6,9 +6,9 @@ import { noteViews, shownColumns, tableView } from "./table.js";
 import { navigate } from "./url.js";
 
 /**
- * Creates a panel's card. Without a table it shows the error, and a button that calls retry().
- * A plugin may add explainLink(details), which returns the URL of the rows behind a number,
- * and may replace the table's notes by `notices`, and panelViews by `draw`.
+ * Creates a panel's card. Without a table, it shows the error and a button that calls retry(). A
+ * plugin may pass explainLink(details), which returns the URL of the rows behind a number,
+ * `notices` to replace the table's notes, and `draw` to replace panelViews.
  */
 export function panelCard(panel, { table, note, error, retry, explainLink, notices, draw }) {
   const shown = table && { ...table, rows: rowsWithData(table) };
@@ -78,13 +78,16 @@ export function captionViews({ title, about }, explainLink) {
   return [element("p", {}, first, rest), button];
 }
 
-/** Creates a chart and its table. Each point and each cell leads to its explanation, if there is one. */
+/**
+ * Creates a chart and its table. If the panel has an explanation, each point and each cell links to
+ * it.
+ */
 function linkedChartAndTable(panel, table, explainLink) {
   if (!explainLink) return [chartView(panel, table), tableView(table, panel.title)];
   const { columns, rows } = table;
   function pointLink(row, i) {
     const isOverTime = columns[0].name === "period_start";
-    // The API names a percentile as its column does, such as "p90".
+    // The API identifies a percentile by the prefix of its column name, such as "p90".
     const series = /^p\d+/.exec(columns[i].name)?.[0] ?? columns[i].label;
     return explainLink(isOverTime ? { at: row[0].value, series } : { series: row[0].value });
   }
@@ -93,7 +96,10 @@ function linkedChartAndTable(panel, table, explainLink) {
   return [chartView(panel, table, openPoint), tableView(table, panel.title, cellLink)];
 }
 
-/** Drops the periods before the first data. A share or a time of 0 is data, a count of 0 is not. */
+/**
+ * Drops the leading periods without data. A count of 0 means no data, whereas a share or a duration
+ * of 0 is a value.
+ */
 function rowsWithData({ columns, rows }) {
   if (columns[0].name !== "period_start") return rows;
   const first = rows.findIndex((row) =>
@@ -104,7 +110,10 @@ function rowsWithData({ columns, rows }) {
   return first < 0 ? [] : rows.slice(first);
 }
 
-/** Adds a button that switches between a chart and its table, which serves keyboards and screen readers. */
+/**
+ * Wraps a chart and its table, with a button that switches between them. The table makes the data
+ * accessible to keyboards and screen readers.
+ */
 function figure(panel, [chart, wholeTable], actions) {
   const table = folded(wholeTable);
   const toggle = element(

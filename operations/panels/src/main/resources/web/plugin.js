@@ -1,17 +1,24 @@
-// What the script of a ConsolePlugin may change. It runs before app.js, and assigns the members that it needs.
+// The extension points of the web page. A ConsolePlugin's script runs before app.js, and assigns
+// the members that it wants to override.
 
 export const plugin = {
   // Pages
 
-  /** The page of a URL that names none. */
+  /** The page that is shown if the URL has no page parameter. */
   homePage: "pipeline",
-  /** Former pages, and the pages that now have their content. */
+  /** Maps the names of former pages to the pages that now have their content. */
   movedPages: new Map(["data", "alerts", "system"].map((page) => [page, "pipeline"])),
-  /** Tabs without panels. Each is a show(content, org, isOutdated) that resolves to its subtitle. */
+  /**
+   * The tabs that have no panels. Each value is a function show(content, org, isOutdated) that
+   * resolves to the tab's subtitle.
+   */
   tabs: new Map(),
-  /** Pages about one object, each { subject, cards }: its URL parameter, and cards(org), which resolves to [title, cards]. */
+  /**
+   * The pages about a single object. Each value is { subject, cards }, where subject is the URL
+   * parameter with the object's key, and cards(org) resolves to [title, cards].
+   */
   objectPages: new Map(),
-  /** Returns the URL for a link such as "kind:key" that leads to no object page. */
+  /** Returns the URL for a "kind:key" link whose kind has no object page, or null. */
   objectLink: (/* kind, key */) => null,
   /** Further filters, each { name, sqlName, label, title, plural, choices, before }. filters.js describes them. */
   filters: [],
@@ -23,10 +30,13 @@ export const plugin = {
   isHidden: (/* page */) => false,
   /** Orders the cards of the Pipeline page that are not panels. */
   orderCards: (cards) => cards,
-  /** Returns the card before which a panel stands, or null for the end. */
+  /** Returns the card in front of which a panel is inserted, or null to append it. */
   cardAfter: (/* panel */) => null,
   noDataText: "No data yet. Run “hookline connect SENDER ORGANISATION” or “hookline demo”.",
-  /** An optional show(content, choices, isOutdated) for an organisation that has no event yet. */
+  /**
+   * An optional function show(content, choices, isOutdated) that renders the page for an
+   * organisation without events.
+   */
   showFirstStep: null,
 
   // Panels and tables

@@ -4,10 +4,16 @@ import { plugin } from "./plugin.js";
 import { objectLink } from "./url.js";
 
 const COLLATOR = new Intl.Collator("en", { numeric: true });
-/** The order that the user chose for each table. It outlives the table, which a refresh replaces. */
+/**
+ * The sort order that the user chose for each table. It is kept here because a refresh replaces the
+ * table.
+ */
 const orders = new Map();
 
-/** Returns the indexes of the columns that have cells. Link columns only make other cells links. */
+/**
+ * Returns the indexes of the visible columns. Link columns are hidden, because they only supply the
+ * links of other cells.
+ */
 export function shownColumns({ columns }) {
   return [...columns.keys()].filter(
     (i) =>
@@ -91,7 +97,10 @@ function columnClass({ columns, rows }, i) {
   return rows.some((row) => row[i].text.length > 28) && "long";
 }
 
-/** Numbers sort descending first, and texts ascending. After both directions, returns undefined. */
+/**
+ * Returns the sort direction for the next click. Numbers sort descending first and texts ascending
+ * first. The third click returns undefined, which restores the original order.
+ */
 function nextDirection(column, direction) {
   const directions = column.unit ? ["descending", "ascending"] : ["ascending", "descending"];
   return directions[directions.indexOf(direction) + 1];

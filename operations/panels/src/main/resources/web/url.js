@@ -30,7 +30,10 @@ export function link(changes) {
   return query({ page, ...filters(), ...subject, ...changes });
 }
 
-/** Returns the URL for a value of a link column, such as "event:KEY". Null if it leads nowhere. */
+/**
+ * Returns the URL for a value of a link column, such as "event:KEY", or null if there is no such
+ * page.
+ */
 export function objectLink(value) {
   const [, kind, key] = /^(\w+):(.+)$/s.exec(value) ?? [];
   const subject = plugin.objectPages.get(kind)?.subject;

@@ -11,15 +11,14 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * The environment variables, directories and output streams of a command. Commands receive it from
- * their factory, so that a test can replace them.
+ * The environment variables, directories and output streams that a command runs with. Commands
+ * receive the context from their factory, so that tests can substitute their own.
  *
- * @param environment the environment variables
- * @param root the checkout or the unpacked archive: holds the shipped {@code conf/}
- * @param dist the built distribution: {@code lib/}, {@code job/}
- * @param home where the stack keeps data, logs and state
- * @param out results
- * @param err everything else
+ * @param root the checkout or the unpacked archive, which contains the shipped {@code conf/}
+ * @param dist the built distribution, which contains {@code lib/} and {@code job/}
+ * @param home the data directory, where the local stack keeps its data, logs and state
+ * @param out the stream for results
+ * @param err the stream for progress messages, warnings and errors
  */
 public record CliContext(
     Map<String, String> environment,
@@ -29,10 +28,12 @@ public record CliContext(
     PrintStream out,
     PrintStream err) {
 
-  /** How the user calls the command; for suggestions that are meant to be copied. */
+  /** The name by which the user invoked the command, for messages that suggest a command to run. */
   public static final String COMMAND = System.getProperty("hookline.command", "./hookline");
 
-  /** The width of the terminal: 0 if it is unknown, and -1 if stdout is no terminal. */
+  /**
+   * The width of the terminal in columns; 0 if it is unknown, and -1 if stdout is not a terminal.
+   */
   public static final int COLUMNS = Integer.getInteger("hookline.columns", -1);
 
   /** Makes the paths absolute and copies the environment. */
@@ -64,9 +65,11 @@ public record CliContext(
   }
 
   /**
-   * Returns a settings file, such as {@code worker.yaml}; it may not exist. A directory {@code
-   * conf} in the data directory replaces the shipped one as a whole, because the files refer to
-   * their neighbours. If it has only {@code tables}, it replaces only that folder.
+   * Returns the path of a settings file, such as {@code worker.yaml}, which may not exist.
+   *
+   * <p>If the data directory has a {@code conf} directory, it replaces the shipped {@code conf} as
+   * a whole, because the files refer to each other. The exception is a {@code conf} directory that
+   * contains only {@code tables}, which replaces only the shipped {@code tables}.
    */
   public Path conf(String name) {
     Path own = home.resolve("conf");
@@ -75,12 +78,12 @@ public record CliContext(
     return (isOwn ? own : root.resolve("conf")).resolve(name);
   }
 
-  /** Returns a terminal on {@link #out} and {@link #err}, for text or for JSON. */
+  /** Returns a terminal that writes to {@link #out} and {@link #err}, in text or JSON mode. */
   public Terminal terminal(boolean json) {
-    return new Terminal(out, err, json, COLUMNS);
+    return new Terminal(out, err, json, COLUMNS, Boolean.getBoolean("hookline.interactive"));
   }
 
-  /** Returns a copy that sets the variable if it is not set. */
+  /** Returns a copy in which the environment variable has this value, unless it is already set. */
   public CliContext withDefault(String variable, String value) {
     return with(variable, environment.getOrDefault(variable, value));
   }
@@ -89,7 +92,7 @@ public record CliContext(
     return new PrintStream(new FileOutputStream(descriptor), true, StandardCharsets.UTF_8);
   }
 
-  /** Returns a copy that sets the variable. */
+  /** Returns a copy in which the environment variable has this value. */
   public CliContext with(String variable, String value) {
     Map<String, String> variables = new HashMap<>(environment);
     variables.put(variable, value);

@@ -2,6 +2,7 @@ package dev.hookline.cli;
 
 import dev.hookline.cli.command.CommandFactory;
 import dev.hookline.cli.installation.Installation;
+import dev.hookline.cli.send.GitHubExample;
 import dev.hookline.maintenance.recovery.JobControl;
 import java.util.List;
 import java.util.Map;
@@ -9,21 +10,30 @@ import java.util.Optional;
 import java.util.ServiceLoader;
 
 /**
- * Adds commands to {@code hookline}. {@link ServiceLoader} finds the plugins: that of the pipeline,
- * those of the local stack and the simulator, which the production image lacks, and that of an
- * application.
+ * Adds commands to {@code hookline}. Implementations are found with {@link ServiceLoader}. The
+ * pipeline, the local stack, the simulator and the application each have one, but the production
+ * image contains neither the local stack nor the simulator.
  */
 public interface CliPlugin {
 
-  /** Returns picocli commands by their heading in the help. {@link CommandFactory} creates them. */
+  /**
+   * Returns this plugin's picocli command classes, grouped by their heading in the help. {@link
+   * CommandFactory} instantiates them.
+   */
   Map<CommandGroup, List<Class<?>>> commands();
 
-  /** Returns subcommands of {@code connect}. Each replaces the pipeline's one of the same name. */
+  /**
+   * Returns additional subcommands of {@code connect}, which replace any built-in subcommand of the
+   * same name.
+   */
   default List<Class<?>> connectCommands() {
     return List.of();
   }
 
-  /** Returns the context with this plugin's defaults for the variables of the settings files. */
+  /**
+   * Returns the context with this plugin's default values for the environment variables that the
+   * settings files refer to.
+   */
   default CliContext withDefaults(CliContext context) {
     return context;
   }
@@ -33,16 +43,25 @@ public interface CliPlugin {
     return Optional.empty();
   }
 
-  /** Returns the control of the job of {@link #localInstallation}. */
+  /** Returns a way to stop and start the Flink job of the {@link #localInstallation}, if any. */
   default Optional<JobControl> localJob(CliContext context) {
     return Optional.empty();
   }
 
   /**
-   * Runs after a command has changed stored objects, as {@code rebuild} and {@code erase} do. An
-   * application waits here until its own results show the change, and tells the user.
+   * Is called after a command such as {@code rebuild} or {@code erase} has changed stored objects.
+   * An application uses it to wait until its own results reflect the change, and to tell the user.
    */
   default void afterObjectsChanged(Installation installation, Terminal terminal) {}
+
+  /**
+   * Returns the payloads for {@code send --examples}, or an empty list if this plugin has none. The
+   * simulator provides them, because they are downloaded with npm, which the production image
+   * lacks.
+   */
+  default List<GitHubExample> gitHubExamples() {
+    return List.of();
+  }
 
   /** Loads the plugins on the class path. */
   static List<CliPlugin> all() {

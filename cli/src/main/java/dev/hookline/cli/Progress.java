@@ -1,50 +1,58 @@
 package dev.hookline.cli;
 
+import dev.hookline.clients.progress.ProgressListener;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reports the current step of a long operation to the user. It checks every two seconds, and prints
- * a line if the step has changed or the last line is ten seconds old.
+ * Shows the current step of an operation that takes more than two seconds. On an interactive
+ * terminal it updates one line, with a bar if the total is known. Otherwise it can log a line when
+ * the step has changed or the last line is ten seconds old.
  */
-public final class Progress implements AutoCloseable {
+public final class Progress implements ProgressListener, AutoCloseable {
 
-  private static final long INTERVAL_SECONDS = 2;
+  private static final long DELAY_MILLIS = 2000;
+  private static final long REDRAW_MILLIS = 250;
   private static final long MAX_SILENCE_SECONDS = 10;
+  private static final int BAR_WIDTH = 20;
+
+  /** A step whose total is 0 if it is unknown. */
+  private record Step(String text, long done, long total) {}
 
   private final String operation;
-  private final Consumer<String> lines;
+  private final Terminal terminal;
   private final long startedNanos = System.nanoTime();
-  private final ScheduledExecutorService ticker;
-  private volatile String step = "";
-  private @Nullable String reported;
-  private long reportedAtSeconds;
+  private final ScheduledExecutorService ticker =
+      Executors.newSingleThreadScheduledExecutor(
+          task -> {
+            Thread thread = new Thread(task, "progress");
+            thread.setDaemon(true);
+            return thread;
+          });
+  private volatile Step step = new Step("", 0, 0);
+  private @Nullable String logged;
+  private long loggedAtSeconds;
 
-  Progress(String operation, Consumer<String> lines) {
+  Progress(String operation, Terminal terminal, boolean logsLines) {
     this.operation = operation;
-    this.lines = lines;
-    this.ticker =
-        Executors.newSingleThreadScheduledExecutor(
-            task -> {
-              Thread thread = new Thread(task, "progress");
-              thread.setDaemon(true);
-              return thread;
-            });
-    var unused =
-        ticker.scheduleAtFixedRate(
-            this::report, INTERVAL_SECONDS, INTERVAL_SECONDS, TimeUnit.SECONDS);
+    this.terminal = terminal;
+    if (terminal.isInteractive()) {
+      schedule(this::redraw, REDRAW_MILLIS);
+    } else if (logsLines) {
+      schedule(this::log, DELAY_MILLIS);
+    }
   }
 
-  /**
-   * Sets the current step.
-   *
-   * @param newStep a few words, such as {@code kafka}
-   */
-  public void setStep(String newStep) {
-    step = newStep;
+  @Override
+  public void accept(String text) {
+    accept(text, 0, 0);
+  }
+
+  @Override
+  public void accept(String text, long done, long total) {
+    step = new Step(text, done, total);
   }
 
   /** Returns the elapsed time in whole seconds. */
@@ -52,19 +60,43 @@ public final class Progress implements AutoCloseable {
     return TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startedNanos);
   }
 
-  private void report() {
-    String current = step;
-    if (current.equals(reported) && seconds() - reportedAtSeconds < MAX_SILENCE_SECONDS) {
-      return;
-    }
-    reported = current;
-    reportedAtSeconds = seconds();
-    lines.accept(operation + (current.isEmpty() ? "" : ": " + current) + " (" + seconds() + " s)");
+  private void schedule(Runnable task, long intervalMillis) {
+    var unused =
+        ticker.scheduleWithFixedDelay(task, DELAY_MILLIS, intervalMillis, TimeUnit.MILLISECONDS);
   }
 
-  /** Stops reporting. */
+  private synchronized void redraw() {
+    if (!ticker.isShutdown()) {
+      Step current = step;
+      terminal.showProgress(line(bar(current) + current.text()));
+    }
+  }
+
+  private void log() {
+    String text = step.text();
+    if (!text.equals(logged) || seconds() - loggedAtSeconds >= MAX_SILENCE_SECONDS) {
+      logged = text;
+      loggedAtSeconds = seconds();
+      terminal.log(line(text));
+    }
+  }
+
+  private String line(String text) {
+    return operation + (text.isEmpty() ? "" : ": " + text) + " (" + seconds() + " s)";
+  }
+
+  private static String bar(Step step) {
+    if (step.total() <= 0) {
+      return "";
+    }
+    int filled = (int) Math.min(BAR_WIDTH, BAR_WIDTH * step.done() / step.total());
+    return "[" + "#".repeat(filled) + ".".repeat(BAR_WIDTH - filled) + "] ";
+  }
+
+  /** Stops reporting, and removes the line from an interactive terminal. */
   @Override
-  public void close() {
+  public synchronized void close() {
     ticker.shutdownNow();
+    terminal.clearProgress();
   }
 }

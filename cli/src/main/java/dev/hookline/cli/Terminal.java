@@ -12,27 +12,41 @@ import java.util.List;
  */
 public final class Terminal {
 
+  private static final String ERASE_LINE = "\r\033[K";
+  private static final String WRAP_OFF = "\033[?7l";
+  private static final String WRAP_ON = "\033[?7h";
+
   private final PrintStream out;
   private final PrintStream err;
   private final boolean json;
   private final int width;
+  private final boolean isInteractive;
+  private boolean showsProgress;
 
-  /** Creates a terminal for text or for JSON. A width below 1 is unlimited, as for a pipe. */
+  /** Creates a terminal in text or JSON mode. A width below 1 means no limit, as for a pipe. */
   public Terminal(PrintStream out, PrintStream err, boolean json, int width) {
+    this(out, err, json, width, false);
+  }
+
+  /** An interactive terminal shows both streams and understands ANSI escape sequences. */
+  Terminal(PrintStream out, PrintStream err, boolean json, int width, boolean isInteractive) {
     this.width = width > 0 ? width : Integer.MAX_VALUE;
     this.out = out;
     this.err = err;
     this.json = json;
+    this.isInteractive = isInteractive;
   }
 
   /** Prints text to stdout, or to stderr with {@code --json}. It is not wrapped. */
-  public void print(String line) {
+  public synchronized void print(String line) {
+    clearProgress();
     (json ? err : out).println(ControlCharacters.escape(line));
   }
 
   /**
-   * Prints a paragraph without its own line breaks, wrapped to the width. Further lines start below
-   * the last of the columns that two spaces separate. Use {@link #print} for a command to copy.
+   * Prints the text as one paragraph, wrapped to the terminal's width. If the line starts with
+   * columns that are separated by two spaces, continuation lines are indented to the last column.
+   * Use {@link #print} for a command that the user will copy, because it must not be wrapped.
    */
   public void printLine(String text) {
     String line = ControlCharacters.toOneLine(text);
@@ -42,7 +56,7 @@ public final class Terminal {
     print(line.substring(0, indent) + String.join("\n" + " ".repeat(indent), lines));
   }
 
-  /** Prints a table that fits the width, or a text if the table has no rows. */
+  /** Prints a table, narrowed to the terminal's width, or {@code ifEmpty} if it has no rows. */
   public void printTable(TextTable table, String ifEmpty) {
     if (table.isEmpty()) {
       print(ifEmpty);
@@ -56,11 +70,15 @@ public final class Terminal {
   }
 
   /** Prints a progress message or a warning to stderr. */
-  public void log(String line) {
+  public synchronized void log(String line) {
+    clearProgress();
     err.println("hookline: " + ControlCharacters.escape(line));
   }
 
-  /** Prints the JSON result, only with {@code --json}. Call it last. */
+  /**
+   * Prints the result object if {@code --json} was given, and does nothing otherwise. It must be
+   * the command's last output.
+   */
   public void result(JsonNode object) {
     if (json) {
       out.println(ControlCharacters.escape(object.toString()));
@@ -69,11 +87,37 @@ public final class Terminal {
   }
 
   /**
-   * Starts reporting the progress of an operation after two seconds. The caller closes it.
+   * Starts printing the progress of an operation, with the first line after two seconds. The caller
+   * must close the returned object.
    *
    * @param operation such as {@code starting}
    */
   public Progress progress(String operation) {
-    return new Progress(operation, this::log);
+    return new Progress(operation, this, /* logsLines= */ true);
+  }
+
+  /** Like {@link #progress}, but silent in a log, for a caller that logs each of its steps once. */
+  public Progress interactiveProgress(String operation) {
+    return new Progress(operation, this, /* logsLines= */ false);
+  }
+
+  boolean isInteractive() {
+    return isInteractive;
+  }
+
+  /** Replaces the progress line. It must not wrap, because only the last row could be erased. */
+  synchronized void showProgress(String line) {
+    String text = ControlCharacters.escape(ControlCharacters.toOneLine(line));
+    err.print(ERASE_LINE + WRAP_OFF + "hookline: " + text + WRAP_ON);
+    err.flush();
+    showsProgress = true;
+  }
+
+  synchronized void clearProgress() {
+    if (showsProgress) {
+      err.print(ERASE_LINE);
+      err.flush();
+      showsProgress = false;
+    }
   }
 }

@@ -2,6 +2,7 @@ package dev.hookline.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -10,13 +11,17 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
+import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
-/** Text from a payload cannot steer a terminal. All commands print through {@link Terminal}. */
+/**
+ * Tests that text from a payload cannot inject terminal control sequences. All commands print
+ * through {@link Terminal}.
+ */
 class TerminalTest {
   private static final String HOSTILE = "a\u001b[2J\u0007\b\u009b\u202e\u2066é😀";
 
@@ -66,12 +71,33 @@ class TerminalTest {
         .contains("message a?[2J?????", "IOException: a?[2J?????", "\n\tat ");
   }
 
+  @Test
+  void onAnInteractiveTerminalALongStepUpdatesOneLineThatOtherOutputReplaces() {
+    PrintStream screen = new PrintStream(err, true, UTF_8);
+    Terminal terminal = new Terminal(screen, screen, false, 80, true);
+
+    try (Progress progress = terminal.progress("recover")) {
+      progress.withPrefix("audit: ").accept("read\n" + HOSTILE, 1, 4);
+      await()
+          .atMost(Duration.ofMinutes(1))
+          .until(() -> err.toString(UTF_8).contains("recover: [#####...............] audit: read"));
+      terminal.print("a result");
+    }
+
+    String lastVersions = err.toString(UTF_8).replaceAll("[^\n]*\r\033\\[K", "");
+    assertThat(lastVersions).isEqualTo("a result\n");
+    assertThat(err.toString(UTF_8)).doesNotContain("\033[2J");
+  }
+
   private Terminal terminal(boolean json) {
     return new Terminal(
         new PrintStream(out, true, UTF_8), new PrintStream(err, true, UTF_8), json, 0);
   }
 
-  /** Runs in a JVM of its own, because Log4j is configured once. */
+  /**
+   * Logs one hostile message. It runs in its own JVM, because Log4j is configured only once per
+   * JVM.
+   */
   static final class LogOnce {
     private LogOnce() {}
 

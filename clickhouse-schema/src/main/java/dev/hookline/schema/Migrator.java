@@ -83,7 +83,7 @@ public final class Migrator {
     boolean createsUsers =
         pipeline.migrations().stream()
             .filter(Migration::createsRequiredUsers)
-            .anyMatch(file -> !recorded.contains(file.version()) && !file.isSkippedAfter(recorded));
+            .anyMatch(file -> !recorded.contains(file.version()));
     if (createsUsers && hasUsers()) {
       List<String> grants = PrivilegeCheck.missing(client, settings);
       if (!grants.isEmpty()) {
@@ -126,9 +126,7 @@ public final class Migrator {
       if (recorded.contains(migration.version())) {
         continue;
       }
-      if (migration.isSkippedAfter(recorded)) {
-        log(schema).add(migration);
-      } else if (migration.needsUsers() && !hasUsers()) {
+      if (migration.needsUsers() && !hasUsers()) {
         LOG.info("Skipped {}: this server does not support CREATE USER", migration.fileName());
       } else if (apply(migration, denied)) {
         if (migration.createsRequiredUsers() && !settings.cluster().isEmpty()) {

@@ -21,12 +21,13 @@ public record Schema(String name, List<Migration> migrations, List<View> views) 
   public static final String LOG = "schema_migrations";
 
   /** The release that an older database or backup must be upgraded to first. */
-  public static final String OLDEST_RELEASE = "0.4.0 (commit 4d688a85)";
+  public static final String OLDEST_RELEASE = "0.5.0 (commit f304bc79)";
 
-  /** The first version of the pipeline's baseline. Its log may still have lower ones. */
+  /** The first version of the pipeline's baseline. A log that began before it keeps lower ones. */
   public static final int BASELINE = 101;
 
-  private static final int LAST_VERSION_OF_OLDEST_RELEASE = 43;
+  /** The last migration that {@link #OLDEST_RELEASE} applies on every server. */
+  private static final int LAST_VERSION_OF_OLDEST_RELEASE = 108;
 
   private static final Pattern TABLE = Pattern.compile("CREATE TABLE IF NOT EXISTS \\S+\\.(\\w+)");
 

@@ -8,7 +8,6 @@ import dev.hookline.testsupport.docs.Releases;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,16 +24,8 @@ class MigrationTest {
     }
     assertThat(directories).isNotEmpty();
     for (Path directory : directories) {
-      assertThat(Releases.ofCheckout().validateMigrations(directory.toString(), "0.4.0")).isEmpty();
+      assertThat(Releases.ofCheckout().validateMigrations(directory.toString())).isEmpty();
     }
-  }
-
-  @Test
-  void aFileIsSkippedOnlyAfterAllMigrationsThatItNames() {
-    Migration file = Migration.of("V101__a.sql", "-- hookline: skip after V029 V032\nSELECT 1");
-    assertThat(file.isSkippedAfter(List.of(1, 29, 32))).isTrue();
-    assertThat(file.isSkippedAfter(List.of(1, 32))).isFalse();
-    assertThat(Migration.of("V101__a.sql", "SELECT 1").isSkippedAfter(List.of(1))).isFalse();
   }
 
   @Test

@@ -7,15 +7,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.MatchResult;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class PrivilegesTest {
@@ -59,46 +54,6 @@ class PrivilegesTest {
 
     assertThat(statements(required)).doesNotContain("GRANT FILE", "GRANT S3");
     assertThat(statements(Schema.pipeline().migrations())).contains("GRANT FILE ON", "GRANT S3 ON");
-  }
-
-  @Test
-  void anUpgradeLeavesTheSameSettingsAndGrantsAsTheBaseline() throws IOException {
-    Path frozen = Checkout.root().resolve("dev/releases/0.4.0/users.sql");
-    Migration released = Migration.of("V002__users.sql", Files.readString(frozen));
-    List<Integer> allApplied = IntStream.rangeClosed(1, 43).boxed().toList();
-    Map<Boolean, List<Migration>> isBaseline =
-        Schema.pipeline().migrations().stream()
-            .filter(Migration::needsUsers)
-            .filter(file -> file.version() <= 109) // Later files run on every database.
-            .collect(Collectors.partitioningBy(file -> file.isSkippedAfter(allApplied)));
-    Set<String> baseline = settingsAndGrants(isBaseline.get(true));
-    Set<String> upgrade = settingsAndGrants(isBaseline.get(false));
-
-    Set<String> upgraded = settingsAndGrants(List.of(released));
-    upgraded.addAll(upgrade);
-    assertThat(upgraded)
-        .isEqualTo(baseline)
-        .contains("hookline_auditor: additional_result_filter CONST");
-  }
-
-  /** Returns each grant, and each setting with its user. */
-  private static Set<String> settingsAndGrants(List<Migration> files) {
-    Pattern user =
-        Pattern.compile("(?:CREATE USER IF NOT EXISTS|ALTER USER) (\\w+) .*?SETTINGS (.+)");
-    Set<String> found = new TreeSet<>();
-    for (Migration file : files) {
-      for (String statement : file.statements()) {
-        String line = statement.replaceAll("--.*", "").replaceAll("\\s+", " ").strip();
-        Matcher settings = user.matcher(line);
-        if (settings.matches()) {
-          Stream.of(settings.group(2).split(", "))
-              .forEach(setting -> found.add(settings.group(1) + ": " + setting));
-        } else {
-          found.add(line);
-        }
-      }
-    }
-    return found;
   }
 
   private static String statements(List<Migration> files) {

@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.standalone.servers.clickhouse.ClickHouseServer;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import dev.hookline.testsupport.docs.Releases;
+import dev.hookline.testsupport.proxy.ClickHouseProxy;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -16,8 +18,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 
-/** A server of its own with the database that 0.4.0 has left in {@code dev/releases}. */
+/** A server of its own with the database of the oldest snapshot in {@code dev/releases}. */
 public final class ReleasedDatabase implements AutoCloseable {
 
   /** The name of the released database. */
@@ -29,7 +33,7 @@ public final class ReleasedDatabase implements AutoCloseable {
 
   /** Unpacks the database into an empty directory, and starts the server. */
   public ReleasedDatabase(Path directory) throws IOException, InterruptedException {
-    Path archive = Releases.ofCheckout().root().resolve("dev/releases/0.4.0/installation.tar.gz");
+    Path archive = Releases.ofCheckout().directories().get(0).resolve("installation.tar.gz");
     Process tar =
         new ProcessBuilder(
                 "tar", "--no-same-owner", "-xzf", archive.toString(), "./home/clickhouse")
@@ -69,16 +73,43 @@ public final class ReleasedDatabase implements AutoCloseable {
    * @return the number of killed runs
    */
   public int migrateWithKills(List<Schema> schemas) throws IOException {
-    Set<Sql> seen = new HashSet<>();
+    Set<String> seen = new HashSet<>();
     int kills = 0;
-    while (StatementProxy.isKilled(
-        client(),
-        NAME,
-        schemas,
-        statement -> !statement.text().startsWith("SELECT") && seen.add(statement))) {
+    while (isKilled(server, NAME, schemas, sql -> !sql.startsWith("SELECT") && seen.add(sql))) {
       kills++;
     }
     return kills;
+  }
+
+  /**
+   * Migrates any database through a proxy that stops forwarding, as if the process had been killed.
+   * Returns false if the migration completed before that.
+   *
+   * @param isLast whether a statement, followed by its parameters, is the last to reach the server
+   */
+  static boolean isKilled(
+      ClickHouseServer server, String database, List<Schema> schemas, Predicate<String> isLast)
+      throws IOException {
+    AtomicBoolean sawLast = new AtomicBoolean();
+    AtomicBoolean killed = new AtomicBoolean();
+    try (ClickHouseProxy proxy = new ClickHouseProxy(server.httpUrl())) {
+      proxy.beforeRequest(
+          form -> {
+            if (sawLast.get()) {
+              killed.set(true);
+              throw new IllegalStateException("killed");
+            }
+            // Removes the headers of the form's first field, and the form's random boundary.
+            sawLast.set(isLast.test(form.replaceAll("(?s)^--.*?\r\n\r\n|--[0-9a-f-]{36}", "")));
+          });
+      MigrationSettings settings =
+          MigrationSettings.of(proxy.address(), server.user(), server.password(), "p");
+      new Migrator(settings.withDatabase(database), schemas).migrate();
+      return false;
+    } catch (MigrationException e) {
+      assertThat(killed).as(e.getMessage()).isTrue();
+      return true;
+    }
   }
 
   /**

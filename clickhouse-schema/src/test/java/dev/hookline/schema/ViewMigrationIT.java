@@ -183,8 +183,8 @@ class ViewMigrationIT {
   private boolean diesAfter(int statements, List<View> views) throws IOException {
     AtomicInteger left = new AtomicInteger(statements);
     List<Schema> schemas = List.of(new Schema(Schema.PIPELINE, TABLES, views));
-    return StatementProxy.isKilled(
-        client(),
+    return ReleasedDatabase.isKilled(
+        STACK.clickHouse(),
         database.settings().database(),
         schemas,
         statement -> left.decrementAndGet() == 0);

@@ -27,15 +27,15 @@ public final class ConsoleServer implements AutoCloseable {
   private static final int THREADS = 32;
   private static final int MAX_CONNECTIONS = 500;
 
-  /** The attribute of a request that says whether its answer may show people. */
+  /** The name of the request attribute that holds the request's {@link PeopleVisibility}. */
   private static final String PEOPLE = "people";
 
-  /** ECharts needs inline styles. */
+  /** The Content Security Policy. It allows inline styles, because ECharts needs them. */
   private static final String POLICY =
       "default-src 'self'; style-src 'self' 'unsafe-inline'; object-src 'none'; base-uri 'none';"
           + " form-action 'self'; frame-ancestors 'none'";
 
-  private final AnswerCache answers = new AnswerCache(System::nanoTime);
+  private final ResponseCache answers = new ResponseCache(System::nanoTime);
 
   private final ClickHouseClient clickhouse;
 
@@ -72,8 +72,8 @@ public final class ConsoleServer implements AutoCloseable {
           request.attribute(PEOPLE, access.check(request));
         });
     routes.get("/readyz", request -> request.result("ok\n"));
-    // The browser keeps the password of the address that 'up' prints. The redirect names the
-    // host, which removes the password from the page's address, and so from its links.
+    // 'up' prints a /sign-in URL that contains the password, which the browser then remembers.
+    // Redirecting to an explicit host removes the password from the page's URL and from its links.
     routes.get(
         "/sign-in", request -> request.status(303).header("Location", "//" + request.host() + "/"));
     routes.get(
@@ -100,7 +100,10 @@ public final class ConsoleServer implements AutoCloseable {
         HttpResponseException.class, (e, request) -> sendError(request, e.getStatus(), e));
   }
 
-  /** These routes come last, because the first route that matches a request answers it. */
+  /**
+   * Adds the routes for static files. They must be added last, because Javalin uses the first route
+   * that matches.
+   */
   private static void addWebFiles(JavalinConfig javalin, WebFiles files) {
     javalin.routes.get("/", request -> files.send(request, "index.html"));
     javalin.routes.get("/{file}", request -> files.send(request, request.pathParam("file")));
@@ -108,7 +111,10 @@ public final class ConsoleServer implements AutoCloseable {
         "/echarts/{file}", request -> files.send(request, "echarts/" + request.pathParam("file")));
   }
 
-  /** Javalin drops a value that it cannot decode. A dropped filter would give wrong numbers. */
+  /**
+   * Rejects a query parameter that does not have exactly one value. Javalin silently drops a value
+   * that it cannot decode, and a dropped filter would give wrong numbers.
+   */
   private static void requireOneValue(String name, List<String> values) {
     if (values.size() != 1) {
       throw new BadRequestResponse(name + " must be given once, with a URL-encoded value");
@@ -159,7 +165,9 @@ public final class ConsoleServer implements AutoCloseable {
     request.status(status).contentType("text/plain; charset=utf-8").result(reason.getMessage());
   }
 
-  /** Returns the path of every route, so that a test can ask them all. */
+  /**
+   * Returns the paths of all routes except those for static files, so that a test can request each.
+   */
   public List<String> paths() {
     return server.unsafe.internalRouter.allHttpHandlers().stream()
         .filter(route -> route.endpoint.method.isHttpMethod())
@@ -169,9 +177,9 @@ public final class ConsoleServer implements AutoCloseable {
   }
 
   /**
-   * Starts to listen, also while ClickHouse is down.
+   * Starts listening, even if ClickHouse is down.
    *
-   * @return the port
+   * @return the port that the server listens on
    */
   public int start() {
     return HttpServers.start(server, "listen");

@@ -16,7 +16,8 @@ SELECT
     ('Queue time', 'queue-time', 'commit', quantileExactInclusive(0.5)(wait_seconds), count(wait_seconds)) AS median_queue_seconds
 FROM v_commit_checks
 WHERE org = {org:String} AND at < {to:DateTime64(3, 'UTC')}
-    -- This keeps the view from grouping all history. The oldest commits show whether the previous period is covered.
+    -- Limit the commits so that the view does not group the whole history. The oldest commits are included to show whether
+    -- there is data from before the previous period.
     AND head_sha IN (
         SELECT head_sha FROM v_workflow_runs
         WHERE org = {org:String} AND started_at >= {before:DateTime64(3, 'UTC')} AND started_at < {to:DateTime64(3, 'UTC')}

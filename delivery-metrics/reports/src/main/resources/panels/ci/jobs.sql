@@ -7,7 +7,8 @@ SELECT job, workflow, repository, attempts, flaky_failures, flaky_failures / att
 FROM internal_job_urls AS urls
 JOIN
 (
-    -- Each job has a rank by each measure. Its highest rank counts, so the list has the worst jobs by all three.
+    -- Rank the jobs by flakiness, queue time and duration, and use each job's best rank, so that the list has the worst jobs
+    -- by all three.
     WITH [
         if(flaky_failures > 0, row_number() OVER (ORDER BY flaky_failures DESC, repository, workflow, job), all_rows + 1),
         if(median_queue_time_seconds > 0, row_number() OVER (ORDER BY median_queue_time_seconds DESC, repository, workflow, job), all_rows + 1),
@@ -25,7 +26,8 @@ JOIN
                 assumeNotNull(run_seconds), conclusion = 'success' AND run_seconds IS NOT NULL)) AS times,
             quantileExactInclusive(0.5)(queued_seconds) AS median_queue_time_seconds,
             countIf(is_flaky) AS flaky_failures,
-            -- Each is the id in the maximum of (measure, job_id). One number is compared much faster than a tuple.
+            -- The id of the worst job by each measure. Measure and id are packed into one Int128, which is much faster to
+            -- compare than a tuple.
             [toUInt64(maxIf(bitShiftLeft(toInt128(toUnixTimestamp(assumeNotNull(finished_at))), 64) + job_id, is_flaky)),
                 toUInt64(max(bitShiftLeft(toInt128(ifNull(queued_seconds, 0)), 64) + job_id)),
                 toUInt64(max(bitShiftLeft(toInt128(ifNull(if(conclusion = 'success', run_seconds, 0), 0)), 64) + job_id))] AS job_ids

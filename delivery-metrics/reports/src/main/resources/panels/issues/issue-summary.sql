@@ -17,7 +17,8 @@ FROM v_issues
 ARRAY JOIN [resolved_at, created_at] AS at, [true, false] AS is_resolution
 WHERE org = {org:String} AND at < {to:DateTime64(3, 'UTC')}
     AND is_work
-    -- Earlier rows say that the previous period is covered. An old issue's dates do not show that, but a seen move does.
+    -- Rows from before the previous period signal that this period has complete data. They are kept only if a transition was
+    -- seen back then, because an old issue's own dates do not prove that.
     AND (at >= {before:DateTime64(3, 'UTC')} OR source IN (
         SELECT source FROM v_issue_transitions AS moves WHERE org = {org:String} AND moves.at < {before:DateTime64(3, 'UTC')}))
     AND ({repo_id:UInt64} = 0 OR repo_id = {repo_id:UInt64})

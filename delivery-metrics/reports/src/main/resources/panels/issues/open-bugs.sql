@@ -20,7 +20,8 @@ WHERE org = {org:String} AND resolved_at IS NULL AND is_bug AND ifNull(why_not, 
         FROM v_accounts AS a INNER JOIN v_team_memberships AS t ON a.org = t.org AND a.person = t.person
         WHERE a.org = {org:String} AND has([t.team, 'no team'], {team:String}))))
 GROUP BY bug_priority
--- Events do not have the order of priorities. Other names, such as P1 and P2, sort by the alphabet.
+-- Events do not say how priorities are ordered, so the common names are listed here. Others, such as P1 and P2, sort
+-- alphabetically.
 ORDER BY
     bug_priority = 'none',
     nullIf(indexOf(['blocker', 'highest', 'critical', 'urgent', 'high', 'major', 'medium', 'normal', 'minor', 'low', 'lowest', 'trivial'], lower(bug_priority)), 0),

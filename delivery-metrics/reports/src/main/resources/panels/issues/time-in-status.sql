@@ -14,7 +14,7 @@ FROM
         AND (source, id) IN (
             SELECT source, id FROM v_issues
             WHERE org = {org:String} AND ({repo_id:UInt64} = 0 OR repo_id = {repo_id:UInt64})
-                -- This only saves the grouping of older issues.
+                -- An optimization that avoids grouping older issues.
                 AND id IN (SELECT id FROM v_issue_transitions WHERE org = {org:String} AND at >= {from:DateTime64(3, 'UTC')})
                 AND is_work
                 AND ({service:String} = '' OR (source, repo_id) IN (

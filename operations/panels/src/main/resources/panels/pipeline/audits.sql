@@ -16,7 +16,8 @@ SELECT
     rejected,
     lost,
     duplicates AS stored_twice,
-    invented + payload_mismatch + aggregate_difference + view_difference + object_difference + fact_difference AS differences
+    invented + payload_mismatch + physical_duplicates + expired
+        + aggregate_difference + view_difference + object_difference + table_difference + fact_difference AS differences
 FROM v_audits
 WHERE audited_at >= {from:DateTime64(3, 'UTC')} AND audited_at < {to:DateTime64(3, 'UTC')}
     AND (accepted > 0 OR after_gap OR NOT continuous)

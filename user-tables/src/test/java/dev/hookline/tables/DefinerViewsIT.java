@@ -77,23 +77,14 @@ class DefinerViewsIT {
             "INSERT INTO normalized_events (org, source, payload, late, person_id, contributions) "
                 + row
                 + ", 1, '7', map('reviews', 1)"));
-    for (String table : List.of("sales", "old")) {
-      Files.writeString(
-          folder.resolve(table + ".yaml"),
-          "source: shop\nkey: [n]\ncolumns: {n: {path: n, type: Int64}}");
-    }
+    Files.writeString(
+        folder.resolve("sales.yaml"),
+        "source: shop\nkey: [n]\ncolumns: {n: {path: n, type: Int64}}");
     Files.writeString(folder.resolve("derived.sql"), "-- every: 1d\nSELECT org FROM v_events");
     Files.writeString(
         folder.resolve("rollup.yaml"), "{from: sales, window: 1d, columns: {n: sum(n)}}");
     UserTableMigrator tables = new UserTableMigrator(migration, line -> {});
     assertThat(tables.apply(folder, "")).isTrue();
-    // The view of a typed table in 0.4.0. Its upgrade must not depend on the file.
-    migration.execute(
-        Sql.of(
-            """
-            CREATE OR REPLACE VIEW hookline_own.old DEFINER = hookline_tables SQL SECURITY DEFINER
-            AS (SELECT org FROM hookline.typed_old FINAL) COMMENT 'Typed table of Hookline, revision 1'"""));
-    assertThat(tables.apply(folder.resolve("missing"), "")).isTrue();
   }
 
   @AfterAll
@@ -152,7 +143,6 @@ class DefinerViewsIT {
         .contains(
             "hookline.v_events",
             "hookline_own.derived",
-            "hookline_own.old",
             "hookline_own.rollup",
             "hookline_own.sales_current");
     List<String> leaks = new ArrayList<>();

@@ -64,11 +64,10 @@ final class AuditTask implements PeriodicTask {
     }
   }
 
-  /** Returns the lag for Prometheus, or an empty string if it is unknown. Thread-safe. */
-  String metrics() {
+  /** Returns the number of Kafka records that are not audited yet, if it is known. Thread-safe. */
+  OptionalLong lag() {
     ContinuousAudit opened = audit;
-    OptionalLong lag = opened == null || !error.isEmpty() ? OptionalLong.empty() : opened.lag();
-    return lag.isEmpty() ? "" : "hookline_worker_audit_lag_records " + lag.getAsLong() + "\n";
+    return opened == null || !error.isEmpty() ? OptionalLong.empty() : opened.lag();
   }
 
   private ContinuousAudit open() {

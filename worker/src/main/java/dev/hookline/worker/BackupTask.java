@@ -63,15 +63,14 @@ final class BackupTask implements PeriodicTask {
     return newest.flatMap(backups::warning).orElse("");
   }
 
-  /** Returns Prometheus' text format. The age is absent without a backup, and with a warning. */
-  String metrics() {
-    return "hookline_worker_backup_interval_seconds "
-        + interval.toSeconds()
-        + "\n"
-        + newest
-            .filter(backup -> backups.warning(backup).isEmpty())
-            .map(backup -> Duration.between(backup.time(), Instant.now()).toSeconds())
-            .map(age -> "hookline_worker_backup_age_seconds " + age + "\n")
-            .orElse("");
+  Duration interval() {
+    return interval;
+  }
+
+  /** Returns the age of the newest backup; empty if there is none, or if it has a warning. */
+  Optional<Duration> age() {
+    return newest
+        .filter(backup -> backups.warning(backup).isEmpty())
+        .map(backup -> Duration.between(backup.time(), Instant.now()));
   }
 }

@@ -3,7 +3,7 @@ package dev.hookline.worker;
 import dev.hookline.config.ConnectionStore;
 import dev.hookline.config.SettingException;
 import dev.hookline.config.Settings;
-import dev.hookline.reconciler.JobWait;
+import dev.hookline.reconciler.AcceptedEventsWait;
 import dev.hookline.reconciler.api.ApiConfig;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -29,7 +29,7 @@ final class ConnectionTaskManager implements PeriodicTask {
   private final WorkerConfig config;
   private final Map<String, String> environment;
   private final WorkerPlugin plugin;
-  private final JobWait job;
+  private final AcceptedEventsWait job;
   private final Map<ApiConnection, List<TaskRunner>> running = new ConcurrentHashMap<>();
 
   /** They outlive a restart of the tasks, because an interrupted round may still be sending. */
@@ -38,7 +38,10 @@ final class ConnectionTaskManager implements PeriodicTask {
   private String warning = "";
 
   ConnectionTaskManager(
-      WorkerConfig config, Map<String, String> environment, WorkerPlugin plugin, JobWait job) {
+      WorkerConfig config,
+      Map<String, String> environment,
+      WorkerPlugin plugin,
+      AcceptedEventsWait job) {
     this.config = config;
     this.environment = environment;
     this.plugin = plugin;

@@ -2,10 +2,10 @@ package dev.hookline.worker;
 
 import dev.hookline.clients.Sleeper;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.reconciler.AcceptedEventsWait;
 import dev.hookline.reconciler.GatewaySender;
 import dev.hookline.reconciler.GitHubReconciler;
 import dev.hookline.reconciler.GitLabReconciler;
-import dev.hookline.reconciler.JobWait;
 import dev.hookline.reconciler.ReconcileResult;
 import dev.hookline.reconciler.api.ApiConfig;
 import dev.hookline.reconciler.api.GitHubApi;
@@ -28,7 +28,10 @@ final class ReconcileTask implements PeriodicTask {
 
   /** Creates the task. It always checks the hooks of the given repositories at GitHub. */
   ReconcileTask(
-      WorkerConfig config, ApiConnection connection, List<String> repositories, JobWait job) {
+      WorkerConfig config,
+      ApiConnection connection,
+      List<String> repositories,
+      AcceptedEventsWait job) {
     String org = connection.key().org();
     ClickHouseClient writer = config.requireWriter();
     if (connection.api() instanceof ApiConfig.GitLab gitlab) {

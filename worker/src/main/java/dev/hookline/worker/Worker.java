@@ -1,8 +1,6 @@
 package dev.hookline.worker;
 
-import dev.hookline.clients.Sleeper;
 import dev.hookline.clients.flink.FlinkClient;
-import dev.hookline.clients.progress.JobBarrier;
 import dev.hookline.maintenance.erasure.ErasureService;
 import dev.hookline.outbox.DestinationQueue;
 import dev.hookline.outbox.Outbox;
@@ -69,16 +67,10 @@ public final class Worker implements AutoCloseable {
     AuditTask audit = new AuditTask(config, plugin.auditCheck(), this::tableProgress);
     List<ScheduledTask> writingTasks = writingTasks(config, plugin, audit);
     Optional<BackupTask> backup = BackupTask.of(config);
-    JobBarrier job =
-        JobBarrier.of(
-            config.kafka(),
-            new FlinkClient(config.flink()),
-            AcceptedEventsWait.TIMEOUT,
-            Sleeper.SYSTEM,
-            step -> {});
-    connections =
-        new ConnectionTaskManager(
-            config, environment, plugin, new AcceptedEventsWait(config.outbox(), job));
+    AcceptedEventsWait job =
+        AcceptedEventsWait.of(
+            config.outbox(), config.kafka(), new FlinkClient(config.flink()), step -> {});
+    connections = new ConnectionTaskManager(config, environment, plugin, job);
     LagTask lag = new LagTask(config.kafka());
     DelayTask delay =
         new DelayTask(

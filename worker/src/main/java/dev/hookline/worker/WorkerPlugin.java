@@ -1,8 +1,9 @@
 package dev.hookline.worker;
 
 import dev.hookline.audit.AuditCheck;
-import dev.hookline.reconciler.JobWait;
+import dev.hookline.reconciler.AcceptedEventsWait;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceLoader;
 
@@ -20,7 +21,8 @@ public interface WorkerPlugin {
   }
 
   /** Returns the tasks that run for as long as this connection exists unchanged. */
-  default List<ScheduledTask> tasksOf(ApiConnection connection, WorkerConfig config, JobWait job) {
+  default List<ScheduledTask> tasksOf(
+      ApiConnection connection, WorkerConfig config, AcceptedEventsWait job) {
     return List.of();
   }
 
@@ -29,9 +31,12 @@ public interface WorkerPlugin {
     return Optional.empty();
   }
 
-  /** Returns further lines for {@code /metrics}, in the text format of Prometheus. */
-  default String metrics() {
-    return "";
+  /**
+   * Returns the current values of further gauges. {@code /metrics} shows a name such as {@code
+   * failed.scopes} as {@code hookline_worker_failed_scopes}.
+   */
+  default Map<String, Number> gauges() {
+    return Map.of();
   }
 
   /** Loads the plugin that is on the class path, or returns {@link #NONE}. */

@@ -6,6 +6,10 @@ import dev.hookline.server.HttpServers;
 import dev.hookline.tables.TableProgress;
 import io.javalin.Javalin;
 import io.javalin.config.JavalinConfig;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.prometheusmetrics.PrometheusConfig;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -81,15 +85,21 @@ final class WorkerRoutes {
   }
 
   private String metrics() {
-    StringBuilder metrics = new StringBuilder();
+    PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     for (TaskStatus task : tasks.get()) {
-      metrics.append(
-          "hookline_worker_task{task=\"%s\",state=\"%s\"} 1\n"
-              .formatted(task.name(), task.state()));
+      Gauge.builder("hookline.worker.task", () -> 1)
+          .tags("task", task.name(), "state", task.state())
+          .register(registry);
     }
-    metrics.append(plugin.metrics()).append(audit.metrics());
-    backup.map(BackupTask::metrics).ifPresent(metrics::append);
-    outbox.map(OutboxReport::scrape).ifPresent(metrics::append);
-    return metrics.toString();
+    Map<String, Number> gauges = new HashMap<>(plugin.gauges());
+    audit.lag().ifPresent(records -> gauges.put("audit.lag.records", records));
+    backup.ifPresent(
+        task -> {
+          gauges.put("backup.interval.seconds", task.interval().toSeconds());
+          task.age().ifPresent(age -> gauges.put("backup.age.seconds", age.toSeconds()));
+        });
+    gauges.forEach(
+        (name, value) -> Gauge.builder("hookline.worker." + name, () -> value).register(registry));
+    return registry.scrape() + outbox.map(OutboxReport::scrape).orElse("");
   }
 }

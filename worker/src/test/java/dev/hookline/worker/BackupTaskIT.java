@@ -46,6 +46,6 @@ class BackupTaskIT {
     task.runOnce();
 
     assertThat(task.warning()).contains("a table is damaged");
-    assertThat(task.metrics()).as("the alert must fire").doesNotContain("age_seconds");
+    assertThat(task.age()).as("the alert must fire").isEmpty();
   }
 }

@@ -13,7 +13,7 @@ import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.tables.typed.Shop;
 import dev.hookline.testsupport.junit.ServersExtension;
-import dev.hookline.testsupport.proxy.RowCountingProxy;
+import dev.hookline.testsupport.proxy.ClickHouseProxy;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -100,7 +100,7 @@ class PayloadRetentionTaskIT {
         INSERT INTO normalized_events (payload_time, received_at, payload_expired)
         SELECT toDateTime('2024-04-01') + number * 30 AS time, time, time < '2024-05-01' FROM numbers(100000)""");
 
-    try (RowCountingProxy proxy = new RowCountingProxy(STACK.clickHouse().httpUrl())) {
+    try (ClickHouseProxy proxy = new ClickHouseProxy(STACK.clickHouse().httpUrl())) {
       ClickHouseClient counted = MigratedDatabase.writerAt(proxy.address(), STACK.clickHouse());
       new PayloadRetentionTask(counted, erasures, Duration.ofDays(30), CLOCK).runOnce();
       assertThat(proxy.rowsRead()).isLessThan(10_000);

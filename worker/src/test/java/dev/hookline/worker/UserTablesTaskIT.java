@@ -8,7 +8,7 @@ import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.tables.typed.Shop;
 import dev.hookline.testsupport.junit.ServersExtension;
-import dev.hookline.testsupport.proxy.RowCountingProxy;
+import dev.hookline.testsupport.proxy.ClickHouseProxy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -102,7 +102,7 @@ class UserTablesTaskIT {
         INSERT INTO normalized_events (source, event_id, received_at, payload)
         SELECT 'custom-shop', toString(number), toDateTime('2024-01-01') + number, '{"cents": 2}' FROM numbers(%d, %d)""";
     shop.run(events.formatted(0, 120_000));
-    try (RowCountingProxy proxy = new RowCountingProxy(STACK.clickHouse().httpUrl());
+    try (ClickHouseProxy proxy = new ClickHouseProxy(STACK.clickHouse().httpUrl());
         UserTablesTask task =
             new UserTablesTask(MigratedDatabase.writerAt(proxy.address(), STACK.clickHouse()))) {
       runUntilSum(task, "120000 240000");

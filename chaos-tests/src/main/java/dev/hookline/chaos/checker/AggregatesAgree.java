@@ -1,7 +1,7 @@
 package dev.hookline.chaos.checker;
 
-import dev.hookline.chaos.checker.Tables.EventRow;
-import dev.hookline.chaos.checker.Tables.PersonCell;
+import dev.hookline.chaos.checker.TableContents.EventRow;
+import dev.hookline.chaos.checker.TableContents.PersonCell;
 import dev.hookline.simulator.traffic.DeliverySpec;
 import dev.hookline.simulator.traffic.DeliverySpec.Expectation;
 import java.util.ArrayList;
@@ -12,8 +12,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Checks the hourly activity per person against a recount from the history, and each row's times
- * with {@link RowTimes}. A delivery with an unknown outcome counts exactly if it has a row.
+ * Checks the hourly activity per person against a recount from the senders' history, and checks
+ * each row's times with {@link RowTimeCheck}. A delivery whose outcome the sender does not know is
+ * included in the recount if and only if it has a row.
  */
 public final class AggregatesAgree implements Checker {
 
@@ -33,7 +34,7 @@ public final class AggregatesAgree implements Checker {
       if (spec == null || spec.expectation() != Expectation.ROW) {
         continue;
       }
-      RowTimes.errors(spec, observed.history().attempts(row.identity()), row)
+      RowTimeCheck.errors(spec, observed.history().attempts(row.identity()), row)
           .forEach(error -> violations.add(violation(row.identity(), error)));
       if (counted.add(row.identity())
           && !spec.person().isEmpty()

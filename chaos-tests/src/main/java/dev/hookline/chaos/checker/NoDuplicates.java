@@ -1,7 +1,7 @@
 package dev.hookline.chaos.checker;
 
-import dev.hookline.chaos.checker.Tables.EventRow;
-import dev.hookline.chaos.checker.Tables.LedgerRow;
+import dev.hookline.chaos.checker.TableContents.EventRow;
+import dev.hookline.chaos.checker.TableContents.LedgerRow;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -10,14 +10,15 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Checks that each event occurs once: in {@code v_events}, in the table without FINAL, and in the
- * input of a materialized view. Neither FINAL nor a merge removes a duplicate from that input.
+ * Checks that each event occurs only once in {@code v_events}, in {@code normalized_events} read
+ * without FINAL, and in the input of the materialized views. That input matters because neither
+ * FINAL nor a merge removes a duplicate that a view has already seen.
  */
 public final class NoDuplicates implements Checker {
 
   @Override
   public List<Violation> check(Observations observed) {
-    Tables tables = observed.tables();
+    TableContents tables = observed.tables();
     Map<String, List<String>> findings = new TreeMap<>();
     find(tables.events(), EventRow::identity, EventRow::ingestBlock, "rows in v_events", findings);
     find(

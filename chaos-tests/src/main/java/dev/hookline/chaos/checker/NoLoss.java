@@ -12,9 +12,9 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Checks that every delivery with a 2xx is a row of {@code v_events}. A valid delivery must not be
- * rejected permanently either, because its provider would not send it again. Whatever ClickHouse
- * had before a {@link DataLoss} must be there again.
+ * Checks that every delivery that got a 2xx is a row of {@code v_events}. It also checks that no
+ * valid delivery was refused with a non-retryable status, because the sender would not send it
+ * again, and that everything ClickHouse had before a {@link DataLoss} was restored.
  */
 public final class NoLoss implements Checker {
 
@@ -23,7 +23,7 @@ public final class NoLoss implements Checker {
   @Override
   public List<Violation> check(Observations observed) {
     SenderHistory history = observed.history();
-    Set<String> readable = Tables.identities(observed.tables().events());
+    Set<String> readable = TableContents.identities(observed.tables().events());
     List<Violation> violations = new ArrayList<>();
     for (String identity : history.acknowledged()) {
       if (history.spec(identity).orElseThrow().expectation() == Expectation.ROW
@@ -32,7 +32,7 @@ public final class NoLoss implements Checker {
             violation(identity, "got a 2xx but has no row: " + history.attempts(identity)));
       }
     }
-    Set<String> hidden = Tables.identities(observed.tables().physical());
+    Set<String> hidden = TableContents.identities(observed.tables().physical());
     hidden.removeAll(readable);
     hidden.removeAll(history.acknowledged());
     hidden.forEach(id -> violations.add(violation(id, "is in the table but not in v_events")));
@@ -49,7 +49,7 @@ public final class NoLoss implements Checker {
     return violations;
   }
 
-  private List<Violation> notRestored(DataLoss loss, Tables tables) {
+  private List<Violation> notRestored(DataLoss loss, TableContents tables) {
     Map<String, Integer> missing = new TreeMap<>();
     loss.written().forEach(identity -> missing.merge(identity, 1, Integer::sum));
     tables.events().forEach(row -> missing.merge(row.identity(), -1, Integer::sum));

@@ -12,9 +12,9 @@ public final class NothingInvented implements Checker {
   @Override
   public List<Violation> check(Observations observed) {
     SenderHistory history = observed.history();
-    Tables tables = observed.tables();
-    Set<String> stored = Tables.identities(tables.events());
-    stored.addAll(Tables.identities(tables.physical()));
+    TableContents tables = observed.tables();
+    Set<String> stored = TableContents.identities(tables.events());
+    stored.addAll(TableContents.identities(tables.physical()));
     tables.ledger().forEach(row -> stored.add(row.identity()));
     Set<String> possible = history.possible();
     List<Violation> violations = new ArrayList<>();

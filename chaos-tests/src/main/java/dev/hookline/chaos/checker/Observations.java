@@ -8,13 +8,17 @@ import java.util.stream.Stream;
 /**
  * The input of the checkers, read after the job has caught up.
  *
- * @param history already {@link DataLoss#weaken weakened} by the losses
+ * @param history the senders' history, after {@link DataLoss#weaken} has been applied for each data
+ *     loss
  */
 public record Observations(
-    SenderHistory history, Tables tables, List<ObjectFindings> objects, List<DataLoss> losses) {
+    SenderHistory history,
+    TableContents tables,
+    List<ObjectFindings> objects,
+    List<DataLoss> losses) {
 
   /** Creates observations without object tables and without a loss of data. */
-  public Observations(SenderHistory history, Tables tables) {
+  public Observations(SenderHistory history, TableContents tables) {
     this(history, tables, List.of(), List.of());
   }
 

@@ -1,6 +1,6 @@
 package dev.hookline.chaos.checker;
 
-import dev.hookline.chaos.checker.Tables.EventRow;
+import dev.hookline.chaos.checker.TableContents.EventRow;
 import dev.hookline.simulator.traffic.DeliverySpec;
 import java.util.List;
 import java.util.Map;
@@ -11,7 +11,7 @@ import java.util.TreeSet;
 /** Checks each row's content hash, payload, size and event type against what was sent. */
 public final class PayloadIntact implements Checker {
 
-  /** The payload of a larger body is not stored. */
+  /** The maximum size of a body whose payload is stored. */
   private static final long MAX_STORED_BYTES = 1024 * 1024;
 
   @Override

@@ -1,6 +1,6 @@
 package dev.hookline.chaos.checker;
 
-import dev.hookline.chaos.checker.Tables.RejectedRow;
+import dev.hookline.chaos.checker.TableContents.RejectedRow;
 import dev.hookline.clients.gateway.AttemptOutcome;
 import dev.hookline.simulator.traffic.Attempt;
 import dev.hookline.simulator.traffic.DeliverySpec;
@@ -18,15 +18,19 @@ import java.util.TreeMap;
  * Checks that {@code v_rejected_events} has one row for each Kafka record of an unreadable
  * delivery, and no other rows. Rejects are not deduplicated.
  *
- * <p>A 202 means that this attempt was written to Kafka, a 200 that an earlier one was. An attempt
- * with an unknown outcome may have been written. The producer may write an attempt twice: rows with
- * one time of receipt count as one for the maximum.
+ * <p>The number of records is known only as a range. A 202 means that this attempt was written to
+ * Kafka, a 200 means that an earlier attempt was, and an attempt with an unknown outcome may have
+ * been written. The producer may also write an attempt twice, so rows with the same time of receipt
+ * count as one towards the upper bound.
  */
 public final class RejectedComplete implements Checker {
 
   private static final int ACCEPTED = 202;
 
-  /** The workload's only kind of unreadable body has another JSON type in place of an object. */
+  /**
+   * The expected reject reason. All unreadable bodies in the workload have a string or an array in
+   * place of their main object.
+   */
   private static final String REASON = "unreadable_payload";
 
   @Override
@@ -36,8 +40,8 @@ public final class RejectedComplete implements Checker {
     for (RejectedRow row : observed.tables().rejected()) {
       unmatched.computeIfAbsent(row.identity(), key -> new ArrayList<>()).add(row);
     }
-    Set<String> events = Tables.identities(observed.tables().events());
-    events.addAll(Tables.identities(observed.tables().physical()));
+    Set<String> events = TableContents.identities(observed.tables().events());
+    events.addAll(TableContents.identities(observed.tables().physical()));
     List<Violation> violations = new ArrayList<>();
     for (DeliverySpec spec : history.specs()) {
       if (spec.expectation() != Expectation.REJECTED) {

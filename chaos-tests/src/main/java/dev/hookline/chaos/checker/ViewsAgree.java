@@ -1,8 +1,8 @@
 package dev.hookline.chaos.checker;
 
-import dev.hookline.chaos.checker.Tables.EventRow;
-import dev.hookline.chaos.checker.Tables.TypeCell;
-import dev.hookline.chaos.checker.Tables.TypeCount;
+import dev.hookline.chaos.checker.TableContents.EventRow;
+import dev.hookline.chaos.checker.TableContents.TypeCell;
+import dev.hookline.chaos.checker.TableContents.TypeCount;
 import dev.hookline.simulator.traffic.DeliverySpec;
 import dev.hookline.simulator.traffic.DeliverySpec.Expectation;
 import java.util.ArrayList;
@@ -29,7 +29,8 @@ public final class ViewsAgree implements Checker {
     for (EventRow row : observed.tables().events()) {
       if (counted.add(row.identity())) {
         add(sizesByRows, row);
-        // Other checkers report a row that the history does not expect. Here it counts as it is.
+        // A row that the history does not expect is reported by other checkers, so it is counted
+        // here with its stored values.
         observed
             .history()
             .spec(row.identity())
@@ -54,8 +55,8 @@ public final class ViewsAgree implements Checker {
     return violations;
   }
 
-  private void checkLedger(Tables tables, List<Violation> violations) {
-    Set<String> missing = Tables.identities(tables.events());
+  private void checkLedger(TableContents tables, List<Violation> violations) {
+    Set<String> missing = TableContents.identities(tables.events());
     Set<String> unexpected = new TreeSet<>();
     tables.ledger().forEach(row -> unexpected.add(row.identity()));
     unexpected.removeAll(missing);

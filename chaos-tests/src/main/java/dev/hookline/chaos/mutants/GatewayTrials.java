@@ -43,7 +43,20 @@ final class GatewayTrials {
   private static final int DELIVERIES_DURING_CUT = 5;
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-  private record Setup(String org, EmbeddedGateway gateway, HistoryLog log, Sender sender) {}
+  /** One gateway under test, with its own organisation and sender. */
+  private static final class Setup {
+    private final String org;
+    private final EmbeddedGateway gateway;
+    private final HistoryLog log;
+    private final Sender sender;
+
+    Setup(String org, EmbeddedGateway gateway, HistoryLog log, Sender sender) {
+      this.org = org;
+      this.gateway = gateway;
+      this.log = log;
+      this.sender = sender;
+    }
+  }
 
   private GatewayTrials() {}
 
@@ -103,28 +116,24 @@ final class GatewayTrials {
                 setups.stream()
                     .allMatch(
                         setup ->
-                            isAttempted(setup.log().history())
-                                && setup.gateway().isProducerIdle()));
+                            isAttempted(setup.log.history()) && setup.gateway.isProducerIdle()));
     proxy.pass();
     join(deliveriesDuringCut);
   }
 
   private static void close(Setup setup) {
-    setup.sender().close();
-    setup.log().close();
-    setup.gateway().close();
+    setup.sender.close();
+    setup.log.close();
+    setup.gateway.close();
   }
 
   private static Stream<CompletableFuture<Boolean>> send(Setup setup, int count, Random random) {
-    return Stream.generate(() -> PingGenerator.next(setup.org(), random))
+    return Stream.generate(() -> PingGenerator.next(setup.org, random))
         .limit(count)
         .map(
             ping ->
-                setup
-                    .sender()
-                    .deliver(
-                        DeliverySpec.of(ping, Expectation.ROW),
-                        ping.request(EmbeddedGateway.SECRET)));
+                setup.sender.deliver(
+                    DeliverySpec.of(ping, Expectation.ROW), ping.request(EmbeddedGateway.SECRET)));
   }
 
   private static boolean isAttempted(SenderHistory history) {
@@ -141,9 +150,9 @@ final class GatewayTrials {
     try (TrialDatabase database = new TrialDatabase(clickHouse);
         JobTask<?> task = JobTask.start(JobTask.dropDuplicates(), database.sink().build(), null)) {
       task.read(
-          events.stream().filter(event -> event.identity().startsWith(setup.org() + ":")).toList());
+          events.stream().filter(event -> event.identity().startsWith(setup.org + ":")).toList());
       task.checkpoint(1);
-      return database.check(setup.log().history());
+      return database.check(setup.log.history());
     }
   }
 

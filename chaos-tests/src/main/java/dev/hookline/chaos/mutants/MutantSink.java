@@ -10,20 +10,36 @@ import org.apache.flink.api.connector.sink2.WriterInitContext;
 import org.apache.flink.util.IOUtils;
 
 /**
- * Buffers events in a list in front of the product's at-least-once sink, with one of two bugs.
- *
- * @param bufferSize the list is written at this size; 0 writes it at each checkpoint
+ * A deliberately broken sink that buffers events in a list in front of the real at-least-once sink.
+ * Each factory method selects one bug.
  */
-record MutantSink(Sink<EncodedEvent> delegate, int bufferSize) implements Sink<EncodedEvent> {
+final class MutantSink implements Sink<EncodedEvent> {
 
+  private static final long serialVersionUID = 1L;
   private static final int MAX_ATTEMPTS = 3;
 
-  /** Events that are in the list at a checkpoint are neither in the state nor in the table. */
+  private final Sink<EncodedEvent> delegate;
+
+  /** The number of events at which the buffer is written, or 0 to write it at each checkpoint. */
+  private final int bufferSize;
+
+  private MutantSink(Sink<EncodedEvent> delegate, int bufferSize) {
+    this.delegate = delegate;
+    this.bufferSize = bufferSize;
+  }
+
+  /**
+   * Returns a sink that does not flush at a checkpoint, so buffered events are neither in Flink's
+   * state nor in the table.
+   */
   static MutantSink withoutFlush(Sink<EncodedEvent> delegate, int bufferSize) {
     return new MutantSink(delegate, bufferSize);
   }
 
-  /** A failed insert is retried with a new block, which has a new token. */
+  /**
+   * Returns a sink that retries a failed insert with a new block, and therefore with a new
+   * deduplication token.
+   */
   static MutantSink rebuildingBlocks(Sink<EncodedEvent> delegate) {
     return new MutantSink(delegate, 0);
   }

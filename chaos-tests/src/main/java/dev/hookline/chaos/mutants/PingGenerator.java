@@ -2,6 +2,7 @@ package dev.hookline.chaos.mutants;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.hookline.cli.send.EventFactory;
 import dev.hookline.clients.gateway.AttemptOutcome;
 import dev.hookline.clients.gateway.OutgoingDelivery;
 import dev.hookline.contract.ContentType;
@@ -12,7 +13,6 @@ import dev.hookline.provider.NormalizedEvent;
 import dev.hookline.provider.github.GitHubProvider;
 import dev.hookline.simulator.traffic.Attempt;
 import dev.hookline.simulator.traffic.DeliverySpec;
-import dev.hookline.simulator.traffic.EventFactory;
 import dev.hookline.simulator.traffic.SenderHistory;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -21,7 +21,10 @@ import java.util.List;
 import java.util.Random;
 import java.util.UUID;
 
-/** Generates GitHub pings, which credit no person, and records a history for them. */
+/**
+ * Generates GitHub ping events, which count for no person, and records the senders' history for
+ * them.
+ */
 final class PingGenerator {
 
   private static final String ORG = "acme";

@@ -13,29 +13,29 @@ import java.util.Locale;
 import java.util.stream.Stream;
 
 /**
- * Kills the broker that leads the most partitions, damages its disk, and restarts it. The other
- * replicas have what it lost.
+ * Kills the broker that leads the most partitions, damages its disk, and restarts it. The lost
+ * records are still on the other replicas.
  */
 final class BrokerDiskInjector implements FaultInjector {
 
   /** What happens to the webhook topic's segments. */
   enum Damage {
-    /** They are deleted with everything else, also the cluster's metadata. */
+    /** The whole data directory is deleted, including the cluster's metadata. */
     DELETED,
-    /** Each loses its second half. */
+    /** The second half of each segment is cut off. */
     TRUNCATED,
-    /** The byte in the middle of each is inverted. */
+    /** The byte in the middle of each segment is inverted. */
     CORRUPTED
   }
 
   private final ChaosStack stack;
-  private final Brokers brokers;
+  private final BrokerSelector brokers;
   private final Damage damage;
   private ManagedService broker;
 
   BrokerDiskInjector(ChaosStack stack, Damage damage) {
     this.stack = stack;
-    this.brokers = new Brokers(stack);
+    this.brokers = new BrokerSelector(stack);
     this.damage = damage;
   }
 

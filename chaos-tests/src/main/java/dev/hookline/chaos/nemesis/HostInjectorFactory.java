@@ -24,7 +24,7 @@ final class HostInjectorFactory {
 
   FaultInjector create(HostFault kind, Fault fault) {
     Hosts hosts = stack.hosts();
-    Brokers brokers = new Brokers(stack);
+    BrokerSelector brokers = new BrokerSelector(stack);
     // Only the last gateway has a clock that can be set.
     ProcessSelector gateway = ProcessSelector.of(stack.gateway(ChaosStack.GATEWAYS));
     ProcessSelector taskManager = ProcessSelector.activeTaskManager(stack);
@@ -59,7 +59,10 @@ final class HostInjectorFactory {
     };
   }
 
-  /** After a failover one TaskManager may have all tasks. A restart of Flink spreads them again. */
+  /**
+   * Returns the first TaskManager, once both TaskManagers run tasks. After a failover, one of them
+   * may have all tasks, so Flink is restarted to spread them again.
+   */
   private ManagedService firstOfTwoActiveTaskManagers()
       throws FaultHadNoEffectException, InterruptedException {
     for (int restarts = 0; activeTaskManagers() < 2; restarts++) {

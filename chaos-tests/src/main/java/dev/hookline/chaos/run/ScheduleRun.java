@@ -1,5 +1,6 @@
 package dev.hookline.chaos.run;
 
+import dev.hookline.audit.JobWaiter;
 import dev.hookline.audit.ObjectComparison;
 import dev.hookline.audit.ObjectFindings;
 import dev.hookline.chaos.checker.Checkers;
@@ -8,7 +9,7 @@ import dev.hookline.chaos.checker.DrainedInTime;
 import dev.hookline.chaos.checker.LiveObservations;
 import dev.hookline.chaos.checker.Observations;
 import dev.hookline.chaos.checker.StatusSample;
-import dev.hookline.chaos.checker.Tables;
+import dev.hookline.chaos.checker.TableContents;
 import dev.hookline.chaos.checker.Violation;
 import dev.hookline.chaos.checker.WrongClock;
 import dev.hookline.chaos.nemesis.FaultResult;
@@ -18,7 +19,10 @@ import dev.hookline.chaos.stack.ChaosStack;
 import dev.hookline.chaos.stack.StackPlan;
 import dev.hookline.chaos.tables.TablesReader;
 import dev.hookline.chaos.workload.ChaosWorkload;
+import dev.hookline.clients.Sleeper;
 import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.clients.kafka.WebhookLog;
+import dev.hookline.clients.progress.JobProgress;
 import dev.hookline.simulator.traffic.HistoryLog;
 import dev.hookline.simulator.traffic.Polling;
 import dev.hookline.simulator.traffic.Sender;
@@ -46,12 +50,26 @@ import org.awaitility.core.ConditionTimeoutException;
  */
 final class ScheduleRun {
 
-  /** More than a minute of deliveries, so that no fault stalls the traffic. */
+  /**
+   * The maximum number of deliveries in flight. It covers more than a minute of traffic, so that a
+   * fault does not block the senders.
+   */
   private static final int MAX_PENDING_DELIVERIES = 2_000;
 
   private static final Duration RECOVERY_TIMEOUT = Duration.ofMinutes(5);
   private static final Duration DRAIN_TIMEOUT = Duration.ofMinutes(8);
   private static final Duration RESPONSE_TIMEOUT = Duration.ofMinutes(5);
+
+  /**
+   * How long the job may hold back a changed hourly window, which is one timer period plus one
+   * flush interval.
+   */
+  private static final Duration MAX_FLUSH_DELAY = Duration.ofSeconds(8);
+
+  private static final String ROW_COUNTS =
+      """
+      SELECT (SELECT count() FROM normalized_events), (SELECT count() FROM employee_metrics_hourly),
+        (SELECT count() FROM rejected_events), (SELECT count() FROM events_by_hour)""";
 
   private final MonitoredStack monitored;
   private final ChaosStack stack;
@@ -196,7 +214,10 @@ final class ScheduleRun {
     }
   }
 
-  /** Records the time until rows flow again. They must not wait for a long fault's healing. */
+  /**
+   * Records the time until rows arrive again. If the job should recover during a long fault, it is
+   * a violation if the rows resume only after the fault was healed.
+   */
   private void measureRowFlow(List<FaultResult> faults, RowFlowMonitor rows) {
     String kinds =
         String.join(" with ", faults.stream().map(fault -> fault.fault().kind().label()).toList());
@@ -226,12 +247,12 @@ final class ScheduleRun {
   private void check(long earlierRows) throws IOException, InterruptedException {
     List<Violation> violations = result.violations;
     Instant start = Instant.now();
-    JobCatchUp.await(stack, DRAIN_TIMEOUT)
+    awaitDrain()
         .ifPresent(reason -> violations.add(new Violation(DrainedInTime.NAME, "drain", reason)));
 
     SenderHistory history = log.history();
     violations.addAll(DrainedInTime.neverAccepted(history));
-    Tables tables = new TablesReader(stack.sql()).read();
+    TableContents tables = new TablesReader(stack.sql()).read();
     result.newRows = tables.events().size() - earlierRows;
     violations.addAll(StateBounded.check(monitored, history.specs().size()));
     List<ObjectFindings> objects = ObjectComparison.ofIdleJob(stack.sql());
@@ -298,5 +319,24 @@ final class ScheduleRun {
 
   private static void sleepUntil(Instant time) throws InterruptedException {
     TimeUnit.MILLISECONDS.sleep(Duration.between(Instant.now(), time).toMillis());
+  }
+
+  /**
+   * Waits until the job has written all records in Kafka, as the audit does. Returns empty on
+   * success, or what was still missing at the timeout.
+   */
+  private Optional<String> awaitDrain() throws InterruptedException {
+    try (WebhookLog topic = stack.openLog()) {
+      JobWaiter waiter =
+          new JobWaiter(
+              JobProgress.of(topic, stack.flink()),
+              () -> stack.sql().text(ROW_COUNTS, "TSV").strip(),
+              Sleeper.SYSTEM,
+              MAX_FLUSH_DELAY,
+              step -> {});
+      return waiter.await(topic.now(), DRAIN_TIMEOUT)
+          ? Optional.empty()
+          : Optional.of(waiter.reason());
+    }
   }
 }

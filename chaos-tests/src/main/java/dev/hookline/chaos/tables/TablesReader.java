@@ -3,13 +3,13 @@ package dev.hookline.chaos.tables;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.hookline.chaos.checker.AggregatesAgree;
-import dev.hookline.chaos.checker.Tables;
-import dev.hookline.chaos.checker.Tables.EventRow;
-import dev.hookline.chaos.checker.Tables.LedgerRow;
-import dev.hookline.chaos.checker.Tables.PersonCell;
-import dev.hookline.chaos.checker.Tables.RejectedRow;
-import dev.hookline.chaos.checker.Tables.TypeCell;
-import dev.hookline.chaos.checker.Tables.TypeCount;
+import dev.hookline.chaos.checker.TableContents;
+import dev.hookline.chaos.checker.TableContents.EventRow;
+import dev.hookline.chaos.checker.TableContents.LedgerRow;
+import dev.hookline.chaos.checker.TableContents.PersonCell;
+import dev.hookline.chaos.checker.TableContents.RejectedRow;
+import dev.hookline.chaos.checker.TableContents.TypeCell;
+import dev.hookline.chaos.checker.TableContents.TypeCount;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
 import java.time.Instant;
@@ -34,7 +34,10 @@ public final class TablesReader {
           "issues_resolved",
           "events");
 
-  /** A pseudo-metric: the number of rows of an hour, if the hour has several. */
+  /**
+   * The name of a pseudo-metric that holds the number of rows for a person and hour, if there is
+   * more than one.
+   */
   static final String ROWS = "rows";
 
   private static final Sql EVENTS =
@@ -106,14 +109,13 @@ public final class TablesReader {
 
   private final ClickHouseClient clickHouse;
 
-  /** Creates a reader for the client's database. */
   public TablesReader(ClickHouseClient clickHouse) {
     this.clickHouse = clickHouse;
   }
 
   /** Reads all tables, each with its own query. */
-  public Tables read() {
-    return new Tables(
+  public TableContents read() {
+    return new TableContents(
         clickHouse.list(EVENTS.bind("table", "normalized_events"), EventRow.class),
         clickHouse.list(EVENTS.bind("table", "v_events_with_payloads"), EventRow.class),
         clickHouse.list(LEDGER, LedgerRow.class),
@@ -125,8 +127,9 @@ public final class TablesReader {
   }
 
   /**
-   * If a person's hour has two rows, the result has an extra cell {@link #ROWS}. Otherwise two rows
-   * whose amounts add up to the right ones would pass.
+   * Reads the non-zero hourly amounts of a view. If a person's hour has several rows, the result
+   * has an extra {@link #ROWS} entry, because two rows that add up to the right amounts would
+   * otherwise pass the check.
    */
   private Map<PersonCell, Long> hours(String view) {
     Map<PersonCell, Long> cells = new HashMap<>();
@@ -142,8 +145,9 @@ public final class TablesReader {
   }
 
   /**
-   * Two invalid averages are returned as infinity, which equals no expected average: a value that
-   * JSON cannot represent (a count of 0 must give NULL), and the average of a cell with two rows.
+   * Reads the average review latency for each person and hour, with NaN for NULL. Two invalid cases
+   * are returned as infinity, which equals no expected average: a value that JSON cannot represent
+   * (a count of 0 must give NULL), and an hour with several rows.
    */
   private Map<PersonCell, Double> averages() {
     Map<PersonCell, Double> cells = new HashMap<>();
@@ -164,7 +168,10 @@ public final class TablesReader {
     return cells;
   }
 
-  /** Sets an infinite average, so that two rows with the right total count do not pass. */
+  /**
+   * Merges two rows with the same key. The average is set to infinity, so that the check fails even
+   * if the total count is right.
+   */
   private static TypeCount twoRows(TypeCount first, TypeCount second) {
     return new TypeCount(first.events() + second.events(), Double.POSITIVE_INFINITY);
   }

@@ -35,8 +35,8 @@ import java.util.random.RandomGeneratorFactory;
  * Generates deliveries with their expected results. The seed decides everything but the times,
  * which follow the clock. Not thread-safe.
  *
- * <p>Some deliveries are also sent to another organisation, with the same id and bytes. Such an id
- * collision is two events.
+ * <p>Some deliveries are also sent to another organisation, with the same id and bytes. They must
+ * count as two events.
  */
 public final class ChaosWorkload implements Supplier<ScheduledDelivery> {
 
@@ -58,13 +58,19 @@ public final class ChaosWorkload implements Supplier<ScheduledDelivery> {
   private static final int MAX_PENDING_COLLISIONS = 16;
   private static final Duration MAX_DELAY = Duration.ofSeconds(8);
 
-  /** Exactly one delivery is too large, because sending it costs a second of CPU. */
+  /**
+   * The sequence number of the only oversized delivery. There is just one, because sending it costs
+   * a second of CPU.
+   */
   static final int TOO_LARGE_NUMBER = 100;
 
-  /** These deliveries are first sent after the last fault. */
+  /** The percentage of deliveries whose first attempt is made only after the last fault. */
   private static final int DEFERRED_PERCENT = 2;
 
-  /** Of each 100 deliveries, this many in a row are elements of one organisation's batches. */
+  /**
+   * The percentage of deliveries that are sent in batches. Within each 100 deliveries, they are
+   * consecutive and go to one organisation.
+   */
   private static final int BATCHED_PERCENT = 15;
 
   private static final long MAX_SEEDS = 1_000_000;
@@ -74,7 +80,7 @@ public final class ChaosWorkload implements Supplier<ScheduledDelivery> {
   private final long seed;
   private final BinaryOperator<String> secrets;
   private final RandomGenerator random;
-  private final EventTimes times;
+  private final EventTimeGenerator times;
   private final GitHubEvents github;
   private final JiraEvents jira;
   private final Deque<IdCollision> collisions = new ArrayDeque<>();
@@ -92,7 +98,7 @@ public final class ChaosWorkload implements Supplier<ScheduledDelivery> {
     this.seed = seed;
     this.secrets = secrets;
     this.random = RandomGeneratorFactory.of("L64X128MixRandom").create(seed);
-    this.times = new EventTimes(random, clock);
+    this.times = new EventTimeGenerator(random, clock);
     SimulatedBodies bodies = new SimulatedBodies(random);
     this.github = new GitHubEvents(random, times, bodies);
     this.jira = new JiraEvents(random, times, bodies);
@@ -174,7 +180,7 @@ public final class ChaosWorkload implements Supplier<ScheduledDelivery> {
     return ExpectedEvent.row("custom-circleci", "job-completed", body, time);
   }
 
-  /** Generates an element of a batch. One in ten has no time. */
+  /** Generates a payment event, which is sent as an element of a batch. One in ten has no time. */
   private ExpectedEvent payment(String org, String id) {
     long time = random.nextInt(10) == 0 ? 0 : times.next();
     ObjectNode body = mapper.createObjectNode().put("id", id).put("type", "paid");
@@ -185,17 +191,20 @@ public final class ChaosWorkload implements Supplier<ScheduledDelivery> {
     return ExpectedEvent.row(BATCH_SOURCE, "paid", body, time);
   }
 
-  /** Returns the object that an element of a batch is about. */
+  /** Returns the account of a payment event, which is derived from the event's identity. */
   public static int account(String identity) {
     return Math.floorMod(identity.hashCode(), 7);
   }
 
-  /** Returns the amount that an element of a batch is sent with. */
+  /** Returns the amount of a payment event, which is derived from the event's identity. */
   public static int cents(String identity) {
     return identity.hashCode();
   }
 
-  /** Generates a notification about one of ten alerts of an hour. */
+  /**
+   * Generates an Alertmanager notification that resolves one of ten alerts that started in the
+   * event's hour.
+   */
   private ExpectedEvent alert(String id) {
     Instant end = Instant.ofEpochMilli(times.next());
     Instant start = end.truncatedTo(ChronoUnit.HOURS);
@@ -212,7 +221,10 @@ public final class ChaosWorkload implements Supplier<ScheduledDelivery> {
     return ExpectedEvent.row("alertmanager", "resolved", body, end.toEpochMilli());
   }
 
-  /** Generates a report to the API about one of ten ids. The API rejects a time in the future. */
+  /**
+   * Generates a deployment or incident report with one of ten ids. Its time is moved into the past,
+   * because the API rejects future times.
+   */
   private ExpectedEvent report(String type, String id) {
     long time = times.next() - Duration.ofDays(4).toMillis();
     ObjectNode body =
@@ -306,7 +318,10 @@ public final class ChaosWorkload implements Supplier<ScheduledDelivery> {
     return draw < 13 ? Repeat.AT_END : Repeat.NEVER;
   }
 
-  /** Only GitHub gives the deliveries of both webhooks the same id. */
+  /**
+   * Returns the request as a second webhook would send it. Only GitHub keeps the delivery id, so
+   * the other sources get a new one.
+   */
   private static Request fromSecondHook(DeliverySpec spec, Request request) {
     return switch (spec.source()) {
       case "github" -> request.with("X-GitHub-Hook-ID", SECOND_HOOK);

@@ -17,25 +17,28 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Plays GitHub events in the simulator, and states the results that
+ * Generates GitHub events with the simulator, each with the result that
  * docs/reference/events.md#hourly-activity-per-person prescribes. Only one field of a body has the
- * event time. All other times lie in other hours.
+ * event time. All other times lie in other hours, so reading the wrong field is detected.
  */
 final class GitHubEvents {
 
   private static final String GITHUB = "github";
   private static final long MAX_REVIEW_MILLIS = Duration.ofDays(2).toMillis();
 
-  /** So many that most deliveries of a short schedule are the first of their repository. */
+  /**
+   * The number of repositories, which is so high that most deliveries of a short schedule are the
+   * first for their repository.
+   */
   private static final int REPOSITORIES = 1_000;
 
   private final RandomGenerator random;
-  private final EventTimes times;
+  private final EventTimeGenerator times;
   private final SimulatedBodies bodies;
   private final List<SimulatedRepository> repositories;
   private int objectEvents;
 
-  GitHubEvents(RandomGenerator random, EventTimes times, SimulatedBodies bodies) {
+  GitHubEvents(RandomGenerator random, EventTimeGenerator times, SimulatedBodies bodies) {
     this.random = random;
     this.times = times;
     this.bodies = bodies;
@@ -45,7 +48,10 @@ final class GitHubEvents {
             .toList();
   }
 
-  /** Generates an event that has a metric. It credits a person, unless a bot caused it. */
+  /**
+   * Generates an event that counts for an hourly metric. It is credited to a person, unless a bot
+   * caused it.
+   */
   ExpectedEvent counted(String id) {
     Play play = new Play(id);
     return switch (random.nextInt(9)) {
@@ -77,8 +83,8 @@ final class GitHubEvents {
   }
 
   /**
-   * Cycles through the object tables that the counted events leave empty. Every object is new, so
-   * no later version can hide a lost row.
+   * Generates an event for one of the object tables that the {@link #counted} events leave empty,
+   * taking the tables in turn. Every object is new, so no later version can hide a lost row.
    */
   ExpectedEvent objectEvent(String id) {
     Play play = new Play(id);
@@ -116,7 +122,10 @@ final class GitHubEvents {
     return ExpectedEvent.reject(GITHUB, event.eventType(), body);
   }
 
-  /** The steps in the simulator that lead to one delivery. */
+  /**
+   * Performs the simulator actions that produce one delivery, such as opening and then merging a
+   * pull request.
+   */
   private final class Play {
     private final String id;
     private final long time = times.next();
@@ -146,7 +155,10 @@ final class GitHubEvents {
       return count("pr_closed_unmerged", event("pull_request", "/pull_request", "closed_at"));
     }
 
-    /** A review has no latency if it is the author's own, or is older than its pull request. */
+    /**
+     * Generates a review. It is expected to have no latency if the author reviews their own pull
+     * request, or if it is dated before the pull request.
+     */
     ExpectedEvent review() {
       boolean ownReview = random.nextInt(10) == 0;
       long latency = random.nextInt(10) == 0 ? -60_000 : random.nextLong(MAX_REVIEW_MILLIS);
@@ -189,7 +201,7 @@ final class GitHubEvents {
       return event("pull_request", "/pull_request", "updated_at");
     }
 
-    /** The body has a time, but the job knows no time field for the event type. */
+    /** Generates an event whose body has a time, but for whose type the job knows no time field. */
     ExpectedEvent withoutKnownTime(String eventType) {
       ObjectNode body = openIssue().body().put("action", "created").put("ref", "main");
       putTime(body.without("issue"), "created_at", time);
@@ -242,7 +254,8 @@ final class GitHubEvents {
     private ExpectedEvent event(String eventType, String objectPointer, String timeField) {
       ObjectNode body = bodies.latest(eventType, id);
       putTime(body.withObject(objectPointer), timeField, time);
-      // The simulator counts from 1 in each schedule, and schedules share their repositories.
+      // Use a random number, because the simulator numbers from 1 in each schedule while the
+      // schedules share their repositories.
       Stream.of("/pull_request", "/issue")
           .filter(pointer -> body.at(pointer).isObject())
           .forEach(pointer -> body.withObject(pointer).put("number", random.nextInt(1, 100_000)));
@@ -258,7 +271,10 @@ final class GitHubEvents {
       return counts ? event.creditedTo(Long.toString(credited.id()), amounts) : event;
     }
 
-    /** Replaces the sender, who must not get the credit. */
+    /**
+     * Replaces the event's sender with another user, to check that the sender is not the one who is
+     * credited.
+     */
     private ExpectedEvent sentByBystander(ExpectedEvent event) {
       event
           .body()

@@ -11,9 +11,9 @@ import java.util.Map;
 import java.util.random.RandomGenerator;
 
 /**
- * Plays Jira events in the simulator, and states the results that
+ * Generates Jira events with the simulator, each with the result that
  * docs/reference/events.md#hourly-activity-per-person prescribes. Only one field of a body has the
- * event time. All other times lie in other hours.
+ * event time. All other times lie in other hours, so reading the wrong field is detected.
  */
 final class JiraEvents {
 
@@ -22,12 +22,12 @@ final class JiraEvents {
   private static final String UPDATED = "jira:issue_updated";
 
   private final RandomGenerator random;
-  private final EventTimes times;
+  private final EventTimeGenerator times;
   private final SimulatedBodies bodies;
   private final JiraProject project;
   private final User app;
 
-  JiraEvents(RandomGenerator random, EventTimes times, SimulatedBodies bodies) {
+  JiraEvents(RandomGenerator random, EventTimeGenerator times, SimulatedBodies bodies) {
     this.random = random;
     this.times = times;
     this.bodies = bodies;
@@ -62,7 +62,7 @@ final class JiraEvents {
             actor, "issues_resolved", event(UPDATED, id, "/issue/fields", "resolutiondate", time));
       }
       case 6 -> {
-        // A change between two resolutions resolves nothing.
+        // Changing one resolution to another does not count as resolving the issue.
         issue.resolve(actor, hourAfter);
         ObjectNode body = bodies.latest(UPDATED, id);
         body.withObject("/changelog/items/0").put("from", "10001");

@@ -2,8 +2,8 @@ package dev.hookline.chaos.checker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hookline.chaos.checker.Tables.PersonCell;
-import dev.hookline.chaos.checker.Tables.TypeCell;
+import dev.hookline.chaos.checker.TableContents.PersonCell;
+import dev.hookline.chaos.checker.TableContents.TypeCell;
 import dev.hookline.clients.gateway.AttemptOutcome;
 import dev.hookline.simulator.traffic.DeliverySpec;
 import dev.hookline.simulator.traffic.DeliverySpec.Expectation;

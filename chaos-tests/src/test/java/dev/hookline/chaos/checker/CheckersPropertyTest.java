@@ -2,12 +2,12 @@ package dev.hookline.chaos.checker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hookline.chaos.checker.Tables.EventRow;
-import dev.hookline.chaos.checker.Tables.LedgerRow;
-import dev.hookline.chaos.checker.Tables.PersonCell;
-import dev.hookline.chaos.checker.Tables.RejectedRow;
-import dev.hookline.chaos.checker.Tables.TypeCell;
-import dev.hookline.chaos.checker.Tables.TypeCount;
+import dev.hookline.chaos.checker.TableContents.EventRow;
+import dev.hookline.chaos.checker.TableContents.LedgerRow;
+import dev.hookline.chaos.checker.TableContents.PersonCell;
+import dev.hookline.chaos.checker.TableContents.RejectedRow;
+import dev.hookline.chaos.checker.TableContents.TypeCell;
+import dev.hookline.chaos.checker.TableContents.TypeCount;
 import dev.hookline.clients.gateway.AttemptOutcome;
 import dev.hookline.simulator.traffic.DeliverySpec;
 import dev.hookline.simulator.traffic.DeliverySpec.Expectation;
@@ -20,7 +20,10 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 
-/** Any correct data passes all checkers, and any single corruption fails at least one. */
+/**
+ * Checks that any correct data passes all checkers, and that any single corruption fails at least
+ * one.
+ */
 class CheckersPropertyTest {
 
   private static final List<String> METRICS =
@@ -61,7 +64,10 @@ class CheckersPropertyTest {
     assertThat(Checkers.check(fixture.observations())).as("after %s", change).isNotEmpty();
   }
 
-  /** The first delivery is acknowledged, counts, and is not late, so that each change finds one. */
+  /**
+   * Generates correct data. The first delivery is always acknowledged, counts for a metric and is
+   * not late, so that every kind of corruption has a row to change.
+   */
   private static Fixture fixture(Random random, int size) {
     Fixture fixture = new Fixture();
     for (int i = 0; i < size; i++) {

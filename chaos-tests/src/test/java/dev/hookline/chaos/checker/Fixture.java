@@ -1,11 +1,11 @@
 package dev.hookline.chaos.checker;
 
-import dev.hookline.chaos.checker.Tables.EventRow;
-import dev.hookline.chaos.checker.Tables.LedgerRow;
-import dev.hookline.chaos.checker.Tables.PersonCell;
-import dev.hookline.chaos.checker.Tables.RejectedRow;
-import dev.hookline.chaos.checker.Tables.TypeCell;
-import dev.hookline.chaos.checker.Tables.TypeCount;
+import dev.hookline.chaos.checker.TableContents.EventRow;
+import dev.hookline.chaos.checker.TableContents.LedgerRow;
+import dev.hookline.chaos.checker.TableContents.PersonCell;
+import dev.hookline.chaos.checker.TableContents.RejectedRow;
+import dev.hookline.chaos.checker.TableContents.TypeCell;
+import dev.hookline.chaos.checker.TableContents.TypeCount;
 import dev.hookline.clients.gateway.AttemptOutcome;
 import dev.hookline.simulator.traffic.Attempt;
 import dev.hookline.simulator.traffic.DeliverySpec;
@@ -17,7 +17,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A mutable history with its tables. {@link #event} updates all of them, as a correct product does.
+ * A mutable senders' history with the matching ClickHouse tables. {@link #event} updates both as a
+ * correct pipeline would.
  */
 final class Fixture {
 
@@ -41,7 +42,8 @@ final class Fixture {
   Observations observations() {
     return new Observations(
         SenderHistory.of(specs, attempts),
-        new Tables(physical, events, ledger, hours, windows, averages, eventsByHour, rejected));
+        new TableContents(
+            physical, events, ledger, hours, windows, averages, eventsByHour, rejected));
   }
 
   static DeliverySpec spec(

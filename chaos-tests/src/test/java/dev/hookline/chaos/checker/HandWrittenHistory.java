@@ -2,8 +2,8 @@ package dev.hookline.chaos.checker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hookline.chaos.checker.Tables.EventRow;
-import dev.hookline.chaos.checker.Tables.RejectedRow;
+import dev.hookline.chaos.checker.TableContents.EventRow;
+import dev.hookline.chaos.checker.TableContents.RejectedRow;
 import dev.hookline.clients.gateway.AttemptOutcome;
 import dev.hookline.simulator.traffic.DeliverySpec;
 import dev.hookline.simulator.traffic.DeliverySpec.Expectation;
@@ -15,15 +15,18 @@ import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.BeforeEach;
 
 /**
- * A hand-written history with correct tables. Each test corrupts them, and expects violations from
- * exactly the responsible checkers.
+ * Base class for checker tests, with a hand-written history and the correct tables for it. Each
+ * test corrupts the tables, and expects violations from exactly the responsible checkers.
  */
 abstract class HandWrittenHistory {
 
-  /** The hour before the one in which everything is received: 09:00 to 10:00. */
+  /**
+   * The start of the hour from 09:00 to 10:00, which precedes the hour in which all deliveries are
+   * received.
+   */
   static final long HOUR = Fixture.NOW / Fixture.HOUR * Fixture.HOUR - Fixture.HOUR;
 
-  /** An hour that had been over for 4 days and more. */
+  /** The start of an hour that ended more than 4 days ago, so that its events are late. */
   static final long OLD_HOUR = HOUR - 6 * Fixture.DAY;
 
   static final DeliverySpec OPENED =

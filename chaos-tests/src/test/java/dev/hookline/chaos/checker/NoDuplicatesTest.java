@@ -2,7 +2,7 @@ package dev.hookline.chaos.checker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hookline.chaos.checker.Tables.LedgerRow;
+import dev.hookline.chaos.checker.TableContents.LedgerRow;
 import org.junit.jupiter.api.Test;
 
 class NoDuplicatesTest extends HandWrittenHistory {

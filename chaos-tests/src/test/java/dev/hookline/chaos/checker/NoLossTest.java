@@ -2,7 +2,7 @@ package dev.hookline.chaos.checker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hookline.chaos.checker.Tables.TypeCell;
+import dev.hookline.chaos.checker.TableContents.TypeCell;
 import dev.hookline.clients.gateway.AttemptOutcome;
 import org.junit.jupiter.api.Test;
 

@@ -2,9 +2,9 @@ package dev.hookline.chaos.checker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hookline.chaos.checker.Tables.EventRow;
-import dev.hookline.chaos.checker.Tables.TypeCell;
-import dev.hookline.chaos.checker.Tables.TypeCount;
+import dev.hookline.chaos.checker.TableContents.EventRow;
+import dev.hookline.chaos.checker.TableContents.TypeCell;
+import dev.hookline.chaos.checker.TableContents.TypeCount;
 import dev.hookline.clients.gateway.AttemptOutcome;
 import dev.hookline.simulator.traffic.DeliverySpec;
 import dev.hookline.simulator.traffic.DeliverySpec.Expectation;

@@ -2,7 +2,7 @@ package dev.hookline.chaos.checker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hookline.chaos.checker.Tables.RejectedRow;
+import dev.hookline.chaos.checker.TableContents.RejectedRow;
 import dev.hookline.clients.gateway.AttemptOutcome;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

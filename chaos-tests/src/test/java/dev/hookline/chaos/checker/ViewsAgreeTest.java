@@ -1,8 +1,8 @@
 package dev.hookline.chaos.checker;
 
-import dev.hookline.chaos.checker.Tables.EventRow;
-import dev.hookline.chaos.checker.Tables.TypeCell;
-import dev.hookline.chaos.checker.Tables.TypeCount;
+import dev.hookline.chaos.checker.TableContents.EventRow;
+import dev.hookline.chaos.checker.TableContents.TypeCell;
+import dev.hookline.chaos.checker.TableContents.TypeCount;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 

@@ -3,8 +3,8 @@ package dev.hookline.chaos.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.chaos.checker.Observations;
-import dev.hookline.chaos.checker.Tables;
-import dev.hookline.chaos.checker.Tables.EventRow;
+import dev.hookline.chaos.checker.TableContents;
+import dev.hookline.chaos.checker.TableContents.EventRow;
 import dev.hookline.chaos.checker.Violation;
 import dev.hookline.chaos.run.TypedRowsAgree.Row;
 import dev.hookline.chaos.workload.ChaosWorkload;
@@ -57,8 +57,9 @@ class TypedRowsAgreeTest {
   }
 
   private List<String> violated(Row... rows) {
-    Tables tables =
-        new Tables(events, events, List.of(), Map.of(), Map.of(), Map.of(), Map.of(), List.of());
+    TableContents tables =
+        new TableContents(
+            events, events, List.of(), Map.of(), Map.of(), Map.of(), Map.of(), List.of());
     Observations observed = new Observations(SenderHistory.of(specs, attempts), tables);
     return TypedRowsAgree.compare(List.of(rows), observed).stream()
         .map(Violation::checker)

@@ -9,13 +9,13 @@ import dev.hookline.chaos.checker.NoDuplicates;
 import dev.hookline.chaos.checker.NotVacuous;
 import dev.hookline.chaos.checker.ObjectsAgree;
 import dev.hookline.chaos.checker.Observations;
-import dev.hookline.chaos.checker.Tables;
-import dev.hookline.chaos.checker.Tables.EventRow;
-import dev.hookline.chaos.checker.Tables.LedgerRow;
-import dev.hookline.chaos.checker.Tables.PersonCell;
-import dev.hookline.chaos.checker.Tables.RejectedRow;
-import dev.hookline.chaos.checker.Tables.TypeCell;
-import dev.hookline.chaos.checker.Tables.TypeCount;
+import dev.hookline.chaos.checker.TableContents;
+import dev.hookline.chaos.checker.TableContents.EventRow;
+import dev.hookline.chaos.checker.TableContents.LedgerRow;
+import dev.hookline.chaos.checker.TableContents.PersonCell;
+import dev.hookline.chaos.checker.TableContents.RejectedRow;
+import dev.hookline.chaos.checker.TableContents.TypeCell;
+import dev.hookline.chaos.checker.TableContents.TypeCount;
 import dev.hookline.chaos.checker.ViewsAgree;
 import dev.hookline.chaos.checker.Violation;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
@@ -49,7 +49,10 @@ class TablesReaderIT {
   private static final String SHA256_OF_BRACES =
       "44136fa355b3678a1146ad16f7e8649e94fb4fc21fe77e8310c060f61caaff8a";
 
-  /** Shared until a test changes a definition, because a migration takes seconds. Else null. */
+  /**
+   * The name of the database, or null if it has to be created. Tests share it until one of them
+   * changes a definition, because a migration takes seconds.
+   */
   private static String database;
 
   private static MigrationSettings settings;
@@ -106,7 +109,7 @@ class TablesReaderIT {
     writer.text(sql, "TabSeparated");
   }
 
-  private Tables read() {
+  private TableContents read() {
     return new TablesReader(analyst).read();
   }
 
@@ -128,7 +131,7 @@ class TablesReaderIT {
     return check(new NoDuplicates(), read());
   }
 
-  private static List<Violation> check(Checker checker, Tables tables) {
+  private static List<Violation> check(Checker checker, TableContents tables) {
     return checker.check(new Observations(SenderHistory.of(List.of(), List.of()), tables));
   }
 
@@ -155,7 +158,7 @@ class TablesReaderIT {
         "INSERT INTO rejected_events (topic, kafka_partition, kafka_offset, reason, org, source,"
             + " event_id, content_hash) VALUES ('t', 1, 2, 'malformed_body', 'acme', 'jira', 'x',"
             + " 'hash-of-x')");
-    Tables tables = read();
+    TableContents tables = read();
     EventRow row =
         new EventRow(
             "acme:github:a",
@@ -199,7 +202,7 @@ class TablesReaderIT {
     run(
         "INSERT INTO normalized_events (org, source, event_type, event_id, event_time) VALUES"
             + " ('acme', 'github', 'push', 'a', '2026-03-02 10:20:30.456')");
-    Tables tables = read();
+    TableContents tables = read();
     assertThat(tables.eventsByHour().values()).containsExactly(new TypeCount(1, Double.NaN));
     assertThat(tables.events())
         .singleElement()
@@ -238,7 +241,7 @@ class TablesReaderIT {
         "SELECT org, source, event_type, toDateTime64(toStartOfHour(event_time, 'UTC'), 3, 'UTC')"
             + " AS hour, 1 AS events, toFloat64(17) AS payload_size_avg FROM v_events WHERE event_id = ";
     run("CREATE OR REPLACE VIEW v_events_by_hour AS " + event + "'a' UNION ALL " + event + "'b'");
-    Tables tables = read();
+    TableContents tables = read();
     assertThat(tables.eventsByHour())
         .isEqualTo(
             Map.of(
@@ -322,7 +325,7 @@ class TablesReaderIT {
     run("CREATE TABLE copy AS normalized_events");
     run("ALTER TABLE copy ATTACH PARTITION 202603 FROM normalized_events");
     run("ALTER TABLE normalized_events ATTACH PARTITION 202603 FROM copy");
-    Tables tables = read();
+    TableContents tables = read();
     assertThat(tables.physical()).hasSize(2);
     assertThat(tables.events()).hasSize(1);
     assertThat(tables.ledger()).hasSize(1);
@@ -360,7 +363,7 @@ class TablesReaderIT {
         "INSERT INTO normalized_events (org, source, event_type, event_id, event_time, payload_size)"
             + " VALUES ('acme', 'github', 'push', 'a', '2026-03-02 10:20:30.456', 5), ('acme',"
             + " 'github', 'push', 'a', '2026-03-02 10:20:30.456', 5)");
-    Tables tables = read();
+    TableContents tables = read();
     assertThat(tables.physical()).hasSize(1);
     assertThat(tables.eventsByHour().values()).containsExactly(new TypeCount(2, 5));
     assertThat(check(new ViewsAgree(), tables)).hasSize(1);
@@ -369,7 +372,7 @@ class TablesReaderIT {
 
   @Test
   void mergesStayBlockedAfterARestart() {
-    // They would take most of the time of each insert.
+    // Drop the other materialized views, which would take most of the time of each insert.
     tables("startsWith(name, 'fill_') AND name <> 'fill_chaos_ledger'")
         .forEach(view -> run("DROP VIEW " + view));
     for (int i = 0; i < 40; i++) {
@@ -378,7 +381,8 @@ class TablesReaderIT {
     assertThat(parts()).isEqualTo(40);
     STACK.clickHouse().kill();
     STACK.clickHouse().restart();
-    // Merges are chosen at inserts as well: without the blocker these would be merged by now.
+    // Inserts also trigger merges, so without the MergeBlocker these parts would have been merged
+    // by the end of the loop.
     for (int i = 0; i < 40; i++) {
       insertEvent("a", BLOCK);
     }

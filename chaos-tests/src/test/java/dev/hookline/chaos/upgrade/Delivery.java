@@ -8,23 +8,26 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SequenceWriter;
 import dev.hookline.chaos.stack.RunningStack;
 import dev.hookline.cli.installation.Installation;
+import dev.hookline.cli.send.WebhookClient;
 import dev.hookline.clients.gateway.OutgoingDelivery;
 import dev.hookline.clients.gateway.Request;
-import dev.hookline.simulator.traffic.WebhookClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** A line of a release's {@code deliveries.ndjson}. Released files must stay readable. */
+/**
+ * One delivery in a release's {@code deliveries.ndjson}. The format must stay compatible with the
+ * files of earlier releases.
+ */
 record Delivery(Stage stage, String source, String eventType, String id, String body) {
   static final String ORG = "acme";
 
   private static final String FILE = "deliveries.ndjson";
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  /** How far the event had come when the release was stopped. */
+  /** How far the event had got through the pipeline when the recorded installation was stopped. */
   enum Stage {
     /** In ClickHouse. */
     STORED,

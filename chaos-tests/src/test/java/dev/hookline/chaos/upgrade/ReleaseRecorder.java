@@ -28,7 +28,7 @@ import dev.hookline.simulator.organisation.Webhook;
 import dev.hookline.standalone.servers.DataDirectory;
 import dev.hookline.standalone.servers.Password;
 import dev.hookline.standalone.servers.postgres.PostgresServer;
-import dev.hookline.standalone.supervisor.LocalJob;
+import dev.hookline.standalone.supervisor.LocalJobControl;
 import dev.hookline.testsupport.docs.Checkout;
 import java.io.File;
 import java.io.IOException;
@@ -50,29 +50,47 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Records a release for {@link UpgradeIT}. Only {@code dev/releases/freeze} runs it. */
+/**
+ * Records the data of a running installation of this release, which {@link UpgradeIT} later
+ * upgrades. Only {@code dev/releases/freeze} runs it.
+ */
 class ReleaseRecorder {
 
-  /** The local stack, on which the savepoint is restored, has 1. */
+  /**
+   * The parallelism of the recorded job. It is higher than that of the local stack on which the
+   * savepoint is restored, so the restore also rescales.
+   */
   static final int PARALLELISM = 3;
 
   /** The bodies of the alerts in the outbox, in the order in which they must be sent. */
   static final List<String> ALERTS = List.of("{\"text\":\"opened\"}", "{\"text\":\"resolved\"}");
 
-  /** The job's state is kept at least as long as the topic's records. */
+  /**
+   * A retention that never expires in practice. It also covers the job's state, which is kept at
+   * least as long as the topic's records.
+   */
   private static final Duration RETENTION = Duration.ofDays(50 * 365);
 
-  /** Adds the built command's plugins, so that the stack has all schemas of the build. */
+  /**
+   * The class path with the built command's plugins added, so that the stack has all schemas of the
+   * build.
+   */
   private static final String CLASS_PATH =
       RunningStack.CLASS_PATH + File.pathSeparator + Checkout.dist() + "/lib/application/cli/*";
 
-  /** ClickHouse does not list the columns of a view with parameters, but its comment has a call. */
+  /**
+   * Selects an example call of each parameterized view from the view's comment, because ClickHouse
+   * does not list the columns of such a view.
+   */
   private static final String CALLS_OF_VIEWS =
       """
       SELECT extract(comment, 'SELECT [*] FROM (.+[)])') AS call FROM system.tables
       WHERE database = currentDatabase() AND startsWith(name, 'v_') AND call <> '' ORDER BY name""";
 
-  /** docs/reference/stability.md lists the columns that are left out. */
+  /**
+   * Selects the columns of the views that must stay stable. docs/reference/stability.md lists those
+   * that are left out.
+   */
   private static final String STABLE_COLUMNS =
       """
       SELECT table, name, type FROM system.columns
@@ -106,7 +124,7 @@ class ReleaseRecorder {
       Delivery.send(pending, stack.installation);
       await("the job to read").until(() -> recordsReceived(stack) >= pending.size());
       Files.move(savepoint(stack), fixture.resolve("savepoint"));
-      new LocalJob(stack.home).stop();
+      new LocalJobControl(stack.home).stop();
       assertThat(stack.number("SELECT count() FROM v_events"))
           .as("the savepoint's blocks are not inserted")
           .isEqualTo(Stage.STORED.of(deliveries).size());
@@ -130,7 +148,10 @@ class ReleaseRecorder {
     }
   }
 
-  /** The stages alternate, so that hours and pull requests have events on both sides. */
+  /**
+   * Generates the deliveries. Their stages alternate, so that the same hours and pull requests have
+   * events both before and after the upgrade.
+   */
   private static List<Delivery> simulate() {
     List<Webhook> webhooks =
         new OrganisationHistory(1, Instant.now())
@@ -170,11 +191,12 @@ class ReleaseRecorder {
   }
 
   /**
-   * Only a checkpoint commits, so the next blocks stay pending. State that is inlined into a
-   * savepoint would keep its absolute path as a name.
+   * Restarts the job without periodic checkpoints, so that the next blocks stay pending, because
+   * only a checkpoint commits them. It also disables inlined state, which would keep its absolute
+   * path as its name in the savepoint.
    */
   private static void restartWithoutCheckpoints(RunningStack stack) throws Exception {
-    new LocalJob(stack.home).stop();
+    new LocalJobControl(stack.home).stop();
     Path config = stack.home.directory().resolve("flink/conf/config.yaml");
     replace(config, "interval: 1500 ms\n", "interval: 1000 h\n    data-inline-threshold: 0\n");
     replace(config, "\n  default: 2\n", "\n  default: " + PARALLELISM + "\n");
@@ -203,7 +225,10 @@ class ReleaseRecorder {
         .getParent();
   }
 
-  /** Inserts the events as a gateway does while Kafka is down. The alerts never expire. */
+  /**
+   * Writes an SQL dump of an outbox that has the events, as a gateway inserts them while Kafka is
+   * down, and alerts that never expire.
+   */
   private static void dumpOutbox(Path home, List<Delivery> events, Path dump) throws IOException {
     List<Message> messages = new ArrayList<>();
     events.forEach(event -> messages.add(Message.of(accepted(event.outgoing()))));
@@ -213,7 +238,7 @@ class ReleaseRecorder {
       new Outbox(database).insert(messages);
       execute(home, "pg_dump", "-Uhookline", "--inserts", "-O", "-f" + dump, postgres.endpoint());
     }
-    // Commands of psql, and settings that only some versions of PostgreSQL have.
+    // Remove psql commands, and settings that only some versions of PostgreSQL have.
     Files.writeString(dump, Files.readString(dump).replaceAll("(?m)^(\\\\|SET |--).*\n", ""));
   }
 

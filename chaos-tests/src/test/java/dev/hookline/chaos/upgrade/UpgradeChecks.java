@@ -10,7 +10,6 @@ import dev.hookline.chaos.stack.RunningStack;
 import dev.hookline.chaos.upgrade.Delivery.Stage;
 import dev.hookline.cli.CommandRun;
 import dev.hookline.clients.ExitCode;
-import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.outbox.Outbox;
 import dev.hookline.outbox.OutboxDatabase;
 import dev.hookline.schema.Migration;
@@ -69,15 +68,15 @@ public abstract class UpgradeChecks {
       assertThat(stack.flink.tasks().value().orElseThrow())
           .allMatch(task -> task.subtask() < ReleaseRecorder.PARALLELISM - 1);
 
-      // Redis is empty, so only the job's restored state knows these. The events of the other
-      // stages are not repeated: a duplicate would hide their loss.
+      // Redis is empty, so only the job's restored state can recognise the stored events as
+      // duplicates. The events of the other stages are not sent again, because a duplicate would
+      // hide their loss.
       Delivery.send(Stage.STORED.of(deliveries), stack.installation);
       Delivery.send(Stage.NEW.of(deliveries), stack.installation);
       try (OutboxDatabase outbox = new OutboxDatabase(stack.installation.outbox())) {
         await("the outbox to drain").until(() -> !new Outbox(outbox).hasEvents());
       }
 
-      rebuildObjects(stack);
       JsonNode audit = stack.audit().json();
       assertThat(audit.get("accepted").asInt()).isEqualTo(deliveries.size());
       assertThat(List.of("physical_duplicates", "rejected"))
@@ -94,29 +93,6 @@ public abstract class UpgradeChecks {
       assertThat(downgrade.exitCode()).isEqualTo(ExitCode.ERROR);
       assertThat(downgrade.err()).contains("was migrated by a newer release");
     }
-  }
-
-  /**
-   * Fills the new columns of old objects, as the upgrade guide says. A rebuild would also restore a
-   * lost object, so an audit first shows that no object is missing.
-   */
-  private static void rebuildObjects(RunningStack stack) throws IOException {
-    JsonNode audit = stack.runAudit().json();
-    assertThat(audit.get("settled").asBoolean()).isTrue();
-    assertThat(audit.get("examples").findValuesAsText("detail"))
-        .allSatisfy(detail -> assertThat(detail).contains("has a row that event"));
-    Sql changes =
-        Sql.of(
-            """
-            SELECT DISTINCT pull_request_id, at, action, head_sha
-            FROM pull_request_changes FINAL ORDER BY ALL""");
-    String oldChanges = stack.installation.requireWriter().text(changes, "TSV");
-
-    CommandRun rebuild = stack.run("rebuild");
-    assertThat(rebuild.exitCode()).as("%s", rebuild).isZero();
-    assertThat(stack.installation.requireWriter().text(changes, "TSV"))
-        .isNotEmpty()
-        .isEqualTo(oldChanges);
   }
 
   /** Compares the views with the sender's history, which the audit does not know. */

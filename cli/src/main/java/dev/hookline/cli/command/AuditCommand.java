@@ -63,10 +63,10 @@ public final class AuditCommand extends JsonCommand {
     AuditReport report;
     StoredLosses losses;
     try (Progress progress = terminal.progress("audit")) {
-      progress.setStep("looking for vanished events");
+      progress.accept("looking for vanished events");
       losses = findLosses(installation);
       report =
-          new Audit(installation.connections(), from, Duration.ofSeconds(wait), progress::setStep)
+          new Audit(installation.connections(), from, Duration.ofSeconds(wait), progress)
               .run(events -> printer.printEvents(events.withLosses(losses)))
               .withLosses(losses);
     }

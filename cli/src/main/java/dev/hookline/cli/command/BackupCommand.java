@@ -55,7 +55,7 @@ public final class BackupCommand extends JsonCommand {
   private int create(BackupService backups, Terminal terminal) {
     Backup backup;
     try (Progress progress = terminal.progress("backup")) {
-      progress.setStep("writing to " + backups.location());
+      progress.accept("writing to " + backups.location());
       backup = backups.create(full);
     }
     terminal.print(

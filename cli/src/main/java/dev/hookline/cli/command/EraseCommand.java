@@ -76,11 +76,11 @@ public final class EraseCommand extends JsonCommand {
       try (Progress progress = terminal.progress("search")) {
         PersonSearch.Request request = new PersonSearch.Request(given, words, everywhere, !only);
         PersonSearch.Result found =
-            PersonSearch.find(installation.requireWriter(), request, progress::setStep);
+            PersonSearch.find(installation.requireWriter(), request, progress);
         person =
             new PersonSearch.Result(
                 erasures.keepWords(found.terms(), everywhere), found.accounts());
-        preview = erasures.preview(person.terms(), progress::setStep);
+        preview = erasures.preview(person.terms(), progress);
       }
       printPreview(terminal, person, preview);
       preview.tables().forEach(terminal::print);
@@ -92,7 +92,7 @@ public final class EraseCommand extends JsonCommand {
       erasures.add(person.terms());
       Map<String, Long> rows;
       try (Progress progress = terminal.progress("erase")) {
-        rows = erasures.sweep(progress::setStep);
+        rows = erasures.sweep(progress);
       } finally {
         erasures.warnings().forEach(terminal::log);
       }

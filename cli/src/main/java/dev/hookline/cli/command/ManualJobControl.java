@@ -12,27 +12,47 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
- * Asks the operator to stop and start the job, and waits until Flink shows it.
- *
- * @param flinkIsDown whether the operator has confirmed that Flink is down, and not just
- *     unreachable
- * @param timeout how long each of the two steps may take
- * @param print receives the instructions
+ * Asks the operator to stop and start the job, and polls Flink's REST API until each step has
+ * happened. {@code hookline recover} uses it where no plugin can control the job.
  */
-record ManualJobControl(
-    FlinkClient flink,
-    boolean flinkIsDown,
-    Duration timeout,
-    Sleeper sleeper,
-    Consumer<String> print)
-    implements JobControl {
+final class ManualJobControl implements JobControl {
 
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
-  /** Flink's default heartbeat timeout is 50 s. Until then a TaskManager may still insert. */
+  /**
+   * How long the job must be inactive before it counts as stopped. A TaskManager may keep inserting
+   * until Flink's heartbeat timeout expires, which is 50 s by default.
+   */
   private static final Duration STOPPED_FOR = Duration.ofMinutes(1);
 
   private static final Set<String> ENDED = Set.of("FINISHED", "CANCELED", "FAILED");
+
+  private final FlinkClient flink;
+  private final boolean flinkIsDown;
+  private final Duration timeout;
+  private final Sleeper sleeper;
+  private final Consumer<String> print;
+
+  /**
+   * Creates a job control that prints its instructions for the operator.
+   *
+   * @param flinkIsDown whether the operator has confirmed that Flink is down, and not just
+   *     unreachable
+   * @param timeout how long to wait for the stop, and again for the start
+   * @param print receives the instructions
+   */
+  ManualJobControl(
+      FlinkClient flink,
+      boolean flinkIsDown,
+      Duration timeout,
+      Sleeper sleeper,
+      Consumer<String> print) {
+    this.flink = flink;
+    this.flinkIsDown = flinkIsDown;
+    this.timeout = timeout;
+    this.sleeper = sleeper;
+    this.print = print;
+  }
 
   @Override
   public void stop() throws InterruptedException {
@@ -58,7 +78,10 @@ record ManualJobControl(
     await("started", timeout, () -> isActive() && hasCheckpointedWithoutState());
   }
 
-  /** Takes both facts from one response, so that a failed request cannot hide a restore. */
+  /**
+   * Returns whether the job has completed a checkpoint, and fails if it has restored one. Both
+   * facts come from the same response, so that a failed request cannot hide a restore.
+   */
   private boolean hasCheckpointedWithoutState() {
     Optional<FlinkClient.Checkpoints> checkpoints = flink.checkpoints().value();
     if (checkpoints.isEmpty()) {
@@ -72,7 +95,10 @@ record ManualJobControl(
     return checkpoints.get().completed() > 0;
   }
 
-  /** A stopped JobManager does not respond, but neither does a wrong address. */
+  /**
+   * Fails if the job's state cannot be read, unless the operator has confirmed that Flink is down.
+   * A stopped JobManager cannot be told apart from a wrong address.
+   */
   private void requireKnownState() {
     FlinkResult<FlinkClient.Job> job = flink.job();
     if (job.value().isEmpty() && !flinkIsDown) {

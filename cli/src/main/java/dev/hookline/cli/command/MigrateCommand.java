@@ -62,7 +62,7 @@ public final class MigrateCommand extends JsonCommand {
             () -> Health.ofKafka(installation.kafka()),
             progress);
       }
-      progress.setStep("ClickHouse and Kafka");
+      progress.accept("ClickHouse and Kafka");
       problems.addAll(new Migrator(installation.migration()).check());
       problems.addAll(TopicSetup.check(installation.kafka(), installation.sync()));
       if (problems.isEmpty()) {
@@ -86,7 +86,7 @@ public final class MigrateCommand extends JsonCommand {
 
   private void await(String server, Supplier<Health> check, Progress progress)
       throws InterruptedException {
-    progress.setStep("waiting for " + server);
+    progress.accept("waiting for " + server);
     long deadline = System.nanoTime() + Duration.ofSeconds(wait).toNanos();
     if (!Sleeper.SYSTEM.pollUntil(deadline, Duration.ofSeconds(1), () -> check.get().isUp())) {
       throw HooklineException.error(

@@ -3,6 +3,7 @@ package dev.hookline.cli.command;
 import dev.hookline.cli.CliPlugin;
 import dev.hookline.cli.CommandGroup;
 import dev.hookline.cli.connect.ConnectCommand;
+import dev.hookline.cli.send.SendCommand;
 import java.util.List;
 import java.util.Map;
 
@@ -14,7 +15,8 @@ public final class PipelineCommands implements CliPlugin {
         CommandGroup.RUN,
         List.of(StatusCommand.class),
         CommandGroup.INGEST,
-        List.of(ConnectCommand.class, ReconcileCommand.class, TableCommand.class),
+        List.of(
+            ConnectCommand.class, SendCommand.class, ReconcileCommand.class, TableCommand.class),
         CommandGroup.ASK,
         List.of(QueryCommand.class),
         CommandGroup.CHECK,

@@ -72,7 +72,7 @@ public final class QueryCommand extends InstallationCommand {
 
   private InputStream run(Terminal terminal, Installation installation) {
     try (Progress progress = terminal.progress("querying")) {
-      progress.setStep("ClickHouse");
+      progress.accept("ClickHouse");
       return (withPayloads ? limitedAuditor(installation) : installation.analyst())
           .run(Sql.of(sql), format);
     } catch (ClickHouseException e) {
@@ -80,7 +80,10 @@ public final class QueryCommand extends InstallationCommand {
     }
   }
 
-  /** Gives one query the analyst's memory limit. The auditor's own limit must fit a large audit. */
+  /**
+   * Returns the auditor's client, restricted to the analyst's memory limit. The auditor's own limit
+   * is higher, because it must allow for a large audit.
+   */
   private static ClickHouseClient limitedAuditor(Installation installation) {
     Sql limit = Sql.of("SELECT getSetting('max_memory_usage_for_user')");
     long bytes = installation.analyst().one(limit, Long.class);
@@ -91,7 +94,10 @@ public final class QueryCommand extends InstallationCommand {
         : auditor;
   }
 
-  /** ClickHouse's errors do not say which parameters a view has. */
+  /**
+   * Returns a usage example for each parameterized view in the statement, because ClickHouse's
+   * errors do not say which parameters a view has.
+   */
   private String examples() {
     return View.all().stream()
         .filter(view -> !view.example().isEmpty() && sql.contains(view.name()))

@@ -54,14 +54,11 @@ public final class RebuildCommand extends JsonCommand {
         ErasureService erasures = installation.erasures()) {
       JobBarrier job =
           JobBarrier.of(
-              installation.connections(),
-              Duration.ofSeconds(wait),
-              Sleeper.SYSTEM,
-              progress::setStep);
-      result = Rebuild.run(installation.requireWriter(), job, progress::setStep);
-      progress.setStep("the typed tables");
+              installation.connections(), Duration.ofSeconds(wait), Sleeper.SYSTEM, progress);
+      result = Rebuild.run(installation.requireWriter(), job, progress);
+      progress.accept("the typed tables");
       unfilledTables = rebuildTables(installation, terminal);
-      erasures.sweepNew(progress::setStep);
+      erasures.sweepNew(progress);
     }
     terminal.print(
         String.format(
@@ -96,7 +93,10 @@ public final class RebuildCommand extends JsonCommand {
     return result.unreadable() == 0 ? ExitCode.OK : ExitCode.CHECK_FAILED;
   }
 
-  /** Returns a message for each table that still lacks rows. */
+  /**
+   * Refills and corrects the user's tables, and returns a message for each table that still lacks
+   * rows.
+   */
   private static List<String> rebuildTables(Installation installation, Terminal terminal) {
     UserTables tables = new UserTables(installation.requireWriter());
     List<String> unfilled = new ArrayList<>(tables.fill());

@@ -81,7 +81,7 @@ public final class ReconcileCommand extends InstallationCommand {
       ApiConfig.GitHub github, String org, ClickHouseClient writer, Terminal terminal) {
     GitHubApi api = new GitHubApi(github, org, Sleeper.SYSTEM, terminal::log);
     try (Progress progress = terminal.progress("reconcile")) {
-      progress.setStep("querying GitHub");
+      progress.accept("querying GitHub");
       return new GitHubReconciler(api, org, writer, Sleeper.SYSTEM).run(repositories);
     }
   }

@@ -94,8 +94,8 @@ public final class RecoverCommand extends JsonCommand {
         Optional.ofNullable(backupName).map(name -> installation.backups().find(name));
     backup.ifPresent(found -> installation.backups().requireRestorable(found));
     confirm(terminal, backup);
-    // The recovery fills the typed tables that exist. A restore would create one on one replica
-    // only.
+    // Create the typed tables first, because the recovery only fills tables that exist, and a
+    // restore would create a missing table on one replica only.
     installation.applyTables(line -> {});
     AuditPrinter audit = new AuditPrinter(terminal::print);
     RecoveryResult result;
@@ -105,9 +105,7 @@ public final class RecoverCommand extends JsonCommand {
       Runnable restore =
           () ->
               backup
-                  .map(
-                      restoredBackup ->
-                          installation.backups().restore(restoredBackup, progress::setStep))
+                  .map(restoredBackup -> installation.backups().restore(restoredBackup, progress))
                   .ifPresent(restored -> report(terminal, restored));
       result =
           new Recovery(
@@ -116,7 +114,7 @@ public final class RecoverCommand extends JsonCommand {
                   erasures,
                   jobControl(installation, terminal),
                   Duration.ofSeconds(wait),
-                  progress::setStep)
+                  progress)
               .run(restore, acceptsLoss, terminal::print, audit::printEvents);
       hasAllTables = installation.applyTables(terminal::log);
     } catch (HooklineException e) {
@@ -142,7 +140,7 @@ public final class RecoverCommand extends JsonCommand {
       throw HooklineException.error(
           "the recovery is incomplete: the file of a table has an error; correct it, and run 'hookline migrate'");
     }
-    // A new topic has no record to compare.
+    // An audit that had nothing to compare is not a failure, because a new topic has no records.
     return result.losses().isOpen() || result.audit().verdict() == AuditReport.Verdict.FAILED
         ? ExitCode.CHECK_FAILED
         : ExitCode.OK;
@@ -234,7 +232,10 @@ public final class RecoverCommand extends JsonCommand {
     terminal.result(object);
   }
 
-  /** Does not recommend the repair that has just failed. */
+  /**
+   * Describes the remaining losses and what to do about them, without recommending the backup that
+   * this recovery has just restored.
+   */
   private static String describe(StoredLosses losses, Optional<Backup> restored) {
     String untried = losses.lastIntactBackup();
     if (!untried.isEmpty() && !restored.map(Backup::name).orElse("").equals(untried)) {

@@ -57,7 +57,7 @@ public final class StatusCommand extends JsonCommand {
     List<String> localOutages = local.map(LocalInstallation::outages).orElse(List.of());
     StatusReport report;
     try (Progress progress = terminal.progress("checking")) {
-      progress.setStep("all components");
+      progress.accept("all components");
       Status status = installation.status();
       List<String> warnings = new ArrayList<>();
       local.flatMap(LocalInstallation::fullDisk).ifPresent(warnings::add);
@@ -79,7 +79,10 @@ public final class StatusCommand extends JsonCommand {
     return healthy ? ExitCode.OK : ExitCode.CHECK_FAILED;
   }
 
-  /** These counts are no part of {@link Status}, which the console reads every second. */
+  /**
+   * Adds warnings about payloads, ids and times that could not be read. These counts are queried
+   * here rather than in {@link Status}, which the console reads every second.
+   */
   private static void warnOfUnreadableData(
       Status status, Installation installation, List<String> warnings) {
     if (status.isUp(Component.CLICKHOUSE)) {

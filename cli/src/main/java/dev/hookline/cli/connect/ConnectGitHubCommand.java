@@ -34,7 +34,7 @@ public class ConnectGitHubCommand extends InstallationCommand {
 
   @Option(
       names = "--url",
-      converter = PublicUrl.class,
+      converter = PublicUrlConverter.class,
       description = "The gateway's public address, such as https://hooks.example.com.")
   private Optional<String> url = Optional.empty();
 
@@ -48,7 +48,7 @@ public class ConnectGitHubCommand extends InstallationCommand {
 
   @Option(
       names = "--server",
-      converter = PublicUrl.class,
+      converter = PublicUrlConverter.class,
       description = "The URL of a GitHub Enterprise Server, such as https://github.example.com.")
   private Optional<String> server = Optional.empty();
 
@@ -131,14 +131,20 @@ public class ConnectGitHubCommand extends InstallationCommand {
     return setup.finish(timeout, workerNote());
   }
 
-  /** Connects without webhooks, and returns the exit code; empty if nothing could use the token. */
+  /**
+   * Connects GitHub with an API token instead of webhooks, and returns the exit code. The default
+   * returns empty, which means that a token alone is of no use, so the setup of the App continues.
+   */
   protected OptionalInt connectWithToken(
       ConnectSession connection, URI api, String owner, Secret token, Duration timeout)
       throws InterruptedException {
     return OptionalInt.empty();
   }
 
-  /** Returns what to do without a public address, with a placeholder for the gateway's address. */
+  /**
+   * Returns the advice that is printed if the gateway has no public URL. It is a format string
+   * whose {@code %s} stands for the gateway's address.
+   */
   protected String missingAddressAdvice() {
     return """
         The gateway listens at %s. GitHub is not connected yet.
@@ -147,14 +153,14 @@ public class ConnectGitHubCommand extends InstallationCommand {
         """;
   }
 
-  /** Returns the sentence that says what the worker does with the App. */
+  /** Returns a sentence that tells the user what the worker will use the App for. */
   protected String workerNote() {
     return "The worker requests missed deliveries.";
   }
 
   /**
-   * Fails if the name is connected to another owner. Overwriting would lose the App's key, and mix
-   * two histories.
+   * Fails if the Hookline organisation is already connected to a different GitHub owner or server.
+   * Overwriting the connection would lose the App's private key and mix the events of two owners.
    */
   private void requireSameOwner(ConnectSession connection, ApiConfig.GitHub stored, URI api) {
     if (!stored.url().equals(api) || !stored.owner().orElse(owner).equalsIgnoreCase(owner)) {

@@ -21,7 +21,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Connects a source that needs only a secret, and prints what to enter where. */
+/**
+ * The base class of the {@code connect} subcommands for sources that need only a shared secret. It
+ * stores the secret, and prints the instructions for configuring the sender.
+ */
 public abstract class ConnectSecretCommand extends InstallationCommand {
 
   private final String source;
@@ -35,17 +38,23 @@ public abstract class ConnectSecretCommand extends InstallationCommand {
 
   @Option(
       names = "--url",
-      converter = PublicUrl.class,
+      converter = PublicUrlConverter.class,
       description = "The gateway's public address. Default: the address given in an earlier run.")
   private Optional<String> url = Optional.empty();
 
-  /** The instructions have the placeholders {url}, {source}, {org} and {secret}. */
+  /**
+   * Creates the subcommand for a source. The instructions may contain the placeholders {@code
+   * {url}}, {@code {source}}, {@code {org}} and {@code {secret}}.
+   */
   protected ConnectSecretCommand(String source, String instructions) {
     this.source = source;
     this.instructions = instructions;
   }
 
-  /** Returns the secrets to store. A second run keeps the secret, which a provider may be using. */
+  /**
+   * Returns the secrets to store. Stored secrets are kept, because the provider may already use
+   * them, so a new secret is generated only if there is none.
+   */
   List<Secret> secrets(List<Secret> stored) {
     return stored.isEmpty() ? List.of(newSecret()) : stored;
   }
@@ -54,12 +63,14 @@ public abstract class ConnectSecretCommand extends InstallationCommand {
     return source;
   }
 
-  /** Returns the source's description by its name, if the user has written one. */
+  /** Returns the user's description of the source, keyed by the source's name, or an empty map. */
   Map<String, SourceDescription> descriptions() {
     return Map.of();
   }
 
-  /** Returns what to enter where, with the placeholders that the constructor describes. */
+  /**
+   * Returns the instructions for configuring the sender, with their placeholders not yet replaced.
+   */
   protected String instructions() {
     return instructions;
   }
@@ -68,20 +79,24 @@ public abstract class ConnectSecretCommand extends InstallationCommand {
     return ConnectionStore.newSecret();
   }
 
-  /** Generates a secret in the form of Standard Webhooks. It also serves as a plain text. */
+  /**
+   * Generates a secret in the {@code whsec_} format of Standard Webhooks. Senders with another
+   * signature scheme can use it as a plain string.
+   */
   static Secret newBase64Secret() {
     byte[] key = HexFormat.of().parseHex(ConnectionStore.newSecret().reveal());
     return new Secret("whsec_" + Base64.getEncoder().encodeToString(key));
   }
 
-  /** Returns the sections to store beside the webhook's. */
+  /** Returns the sections to store in the connection file in addition to {@code webhook}. */
   protected ObjectNode sections(ConnectSession connection) {
     return object();
   }
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    // An invalid description or secret would block the gateway's reloads and its next start.
+    // Validate the description and the secrets before storing them, because invalid ones would
+    // prevent the gateway from reloading its settings and from starting.
     OrganisationConfig organisation =
         new OrganisationConfig(Map.of(), descriptions(), Optional.empty());
     ConnectionStore.Key key = new ConnectionStore.Key(org, source());
@@ -147,14 +162,20 @@ public abstract class ConnectSecretCommand extends InstallationCommand {
       return sections;
     }
 
-    /** Returns the sentence that says what the worker does with a token. */
+    /**
+     * Returns a sentence that tells the user what the worker does with an API token, or how to
+     * provide one.
+     */
     protected String workerNote(boolean hasToken) {
       return hasToken
           ? "With a public address, the worker recovers missed deliveries."
           : "For missed deliveries, set HOOKLINE_GITLAB_TOKEN (scope read_api) and run this again.";
     }
 
-    /** This form serves as a signing token and as a secret token. */
+    /**
+     * Generates a secret in a format that GitLab accepts both as a signing token and as a secret
+     * token.
+     */
     @Override
     Secret newSecret() {
       return newBase64Secret();

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.audit.AuditCheck;
 import dev.hookline.audit.AuditReport;
-import dev.hookline.audit.Findings;
+import dev.hookline.audit.EventFindings;
 import dev.hookline.clients.kafka.OffsetRanges;
 import dev.hookline.status.StoredLosses;
 import dev.hookline.tables.TableComparison;
@@ -96,7 +96,7 @@ class AuditPrinterTest {
         Optional.empty(),
         new OffsetRanges(Map.of(0, new OffsetRanges.Range(0, 9))),
         AuditReport.Coverage.NONE,
-        new Findings(9, 0, 0, 9 - lost, lost, 0, 0, 0, duplicates, 0),
+        new EventFindings(9, 0, 0, 9 - lost, lost, 0, 0, 0, duplicates, 0),
         new AuditReport.Aggregates(8, 0, 0),
         new AuditReport.Aggregates(8, 0, differing),
         new AuditReport.Objects(0, 0, 0),

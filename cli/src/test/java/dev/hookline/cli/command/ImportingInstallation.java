@@ -33,7 +33,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An installation for commands, whose gateway stores each event at once. */
+/**
+ * A base class for command tests, with an installation whose fake gateway writes each event
+ * straight to ClickHouse.
+ */
 public abstract class ImportingInstallation extends AuditedLog {
   protected final Map<String, String> environment = new HashMap<>();
 
@@ -78,7 +81,7 @@ public abstract class ImportingInstallation extends AuditedLog {
     gateway.stop(0);
   }
 
-  /** Does the part of the gateway and the job. */
+  /** Stands in for the gateway and the job by normalizing and storing a posted event. */
   private void store(HttpExchange exchange) throws IOException {
     try (exchange) {
       var headers = exchange.getRequestHeaders();
@@ -117,7 +120,7 @@ public abstract class ImportingInstallation extends AuditedLog {
     assertThat(tablesWithTheName()).isEmpty();
   }
 
-  /** Searches every column of every table. */
+  /** Returns the tables that still contain the erased name in any column. */
   protected List<String> tablesWithTheName() {
     return lines(
         lines(
@@ -137,12 +140,15 @@ public abstract class ImportingInstallation extends AuditedLog {
               erasures,
               new JobWithNothingToWrite(),
               TIMEOUT,
-              output)
+              output::accept)
           .run(restore, output, events -> {});
     }
   }
 
-  /** ClickHouse has a row for every record, so the job only commits its offsets. */
+  /**
+   * A fake job that only commits its offsets, because ClickHouse already has a row for every
+   * record.
+   */
   private static final class JobWithNothingToWrite implements JobControl {
     @Override
     public void stop() {}

@@ -29,6 +29,8 @@ class ManualJobControlTest {
   private volatile String latest = "{}";
   private long nanos;
   private HttpServer flink;
+  private FlinkClient client;
+  private Sleeper skipping;
   private ManualJobControl job;
 
   @BeforeEach
@@ -45,7 +47,7 @@ class ManualJobControlTest {
           exchange.close();
         });
     flink.start();
-    Sleeper skipping =
+    skipping =
         new Sleeper() {
           @Override
           public long nanoTime() {
@@ -58,9 +60,8 @@ class ManualJobControlTest {
           }
         };
     URI url = URI.create("http://127.0.0.1:" + flink.getAddress().getPort());
-    job =
-        new ManualJobControl(
-            new FlinkClient(url), false, Duration.ofMinutes(1), skipping, printed::add);
+    client = new FlinkClient(url);
+    job = control(/* flinkIsDown= */ false, printed::add);
   }
 
   @AfterEach
@@ -99,7 +100,7 @@ class ManualJobControlTest {
   }
 
   private ManualJobControl control(boolean flinkIsDown, Consumer<String> print) {
-    return new ManualJobControl(job.flink(), flinkIsDown, job.timeout(), job.sleeper(), print);
+    return new ManualJobControl(client, flinkIsDown, Duration.ofMinutes(1), skipping, print);
   }
 
   @Test

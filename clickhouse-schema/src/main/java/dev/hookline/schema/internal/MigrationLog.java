@@ -38,8 +38,8 @@ public final class MigrationLog {
       validate(entries);
     } else if (Schema.isTooOld(versions)) {
       throw new MigrationException(
-          ("the database %s is older than 0.4.0. Nothing was changed. Upgrade to %s first: see"
-                  + " docs/operate/upgrade.md")
+          ("the database %s is too old for this release. Nothing was changed. Upgrade to %s first:"
+                  + " see docs/operate/upgrade.md")
               .formatted(database, Schema.OLDEST_RELEASE));
     } else {
       validate(entries.stream().filter(entry -> entry.version() >= Schema.BASELINE).toList());

@@ -5,24 +5,55 @@ import dev.hookline.clients.flink.FlinkClient;
 import dev.hookline.clients.kafka.KafkaConfig;
 import java.util.function.BooleanSupplier;
 
-/**
- * The clients of the three systems that an event passes through.
- *
- * @param clickHouse connects as the auditor
- * @param outboxMayHaveEvents whether accepted events may still wait for Kafka
- */
-public record Connections(
-    KafkaConfig kafka,
-    FlinkClient flink,
-    ClickHouseClient clickHouse,
-    BooleanSupplier outboxMayHaveEvents) {
+/** Access to the three systems that an event passes through: Kafka, Flink and ClickHouse. */
+public final class Connections {
 
-  /** Creates the clients of an installation without an outbox. */
+  private final KafkaConfig kafka;
+  private final FlinkClient flink;
+  private final ClickHouseClient clickHouse;
+  private final BooleanSupplier outboxMayHaveEvents;
+
+  /**
+   * Bundles the clients of an installation.
+   *
+   * @param clickHouse a client that may read payloads, usually the auditor's
+   * @param outboxMayHaveEvents tells whether the outbox may hold accepted events that are not in
+   *     Kafka yet
+   */
+  public Connections(
+      KafkaConfig kafka,
+      FlinkClient flink,
+      ClickHouseClient clickHouse,
+      BooleanSupplier outboxMayHaveEvents) {
+    this.kafka = kafka;
+    this.flink = flink;
+    this.clickHouse = clickHouse;
+    this.outboxMayHaveEvents = outboxMayHaveEvents;
+  }
+
+  /** Bundles the clients of an installation without an outbox. */
   public Connections(KafkaConfig kafka, FlinkClient flink, ClickHouseClient clickHouse) {
     this(kafka, flink, clickHouse, () -> false);
   }
 
-  /** Returns a copy with another client for ClickHouse. */
+  public KafkaConfig kafka() {
+    return kafka;
+  }
+
+  public FlinkClient flink() {
+    return flink;
+  }
+
+  public ClickHouseClient clickHouse() {
+    return clickHouse;
+  }
+
+  /** Checks whether the outbox may hold accepted events that are not in Kafka yet. */
+  public boolean outboxMayHaveEvents() {
+    return outboxMayHaveEvents.getAsBoolean();
+  }
+
+  /** Returns a copy that uses a different ClickHouse client. */
   public Connections with(ClickHouseClient other) {
     return new Connections(kafka, flink, other, outboxMayHaveEvents);
   }

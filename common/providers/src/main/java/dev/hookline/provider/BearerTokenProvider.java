@@ -12,7 +12,10 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A provider whose senders present a bearer token (RFC 6750), and give their events no id. */
+/**
+ * Base class for providers whose senders authenticate with a bearer token (RFC 6750) and do not
+ * give their events an id.
+ */
 public abstract class BearerTokenProvider implements Provider {
 
   private static final String AUTHORIZATION = "Authorization";
@@ -30,7 +33,9 @@ public abstract class BearerTokenProvider implements Provider {
     return validateToken(secret);
   }
 
-  /** Returns an error unless a header can hold the secret. */
+  /**
+   * Returns an error message if the secret cannot be sent in an HTTP header, or empty if it can.
+   */
   public static Optional<String> validateToken(Secret secret) {
     return TOKEN.matcher(secret.reveal()).matches()
         ? Optional.empty()
@@ -50,7 +55,8 @@ public abstract class BearerTokenProvider implements Provider {
   @Override
   public boolean verifySignature(Delivery delivery, List<Secret> secrets) {
     byte[] token = token(delivery.headers()).orElse("").getBytes(UTF_8);
-    // The time of isEqual depends only on the length of its first argument.
+    // The running time of isEqual depends only on the length of its first argument, so it reveals
+    // nothing about the secret.
     return secrets.stream().anyMatch(secret -> MessageDigest.isEqual(token, secret.bytes()));
   }
 
@@ -69,7 +75,7 @@ public abstract class BearerTokenProvider implements Provider {
     return new Identification.Identified(
         ContentHash.ofEvent(eventType, delivery.body()),
         "",
-        delivery.headers().first(REQUEST_ID).filter(Labels::isLabel).orElse(""),
+        delivery.headers().first(REQUEST_ID).filter(LabelValidator::isLabel).orElse(""),
         eventType);
   }
 

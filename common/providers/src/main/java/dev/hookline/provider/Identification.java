@@ -14,8 +14,8 @@ public sealed interface Identification {
   String RECONCILE_PREFIX = "reconcile:";
 
   /**
-   * Identifies an event by its {@link #contentId}. This is for providers that use different ids
-   * when two webhooks send the same event.
+   * Identifies an event by a hash of its type and body (see {@link #contentId}). This is for
+   * providers that use different ids when two webhooks send the same event.
    *
    * @param header the optional header with the delivery's id
    * @param typeField the body's field that holds the event type, for error messages
@@ -23,12 +23,13 @@ public sealed interface Identification {
    */
   static Identification byContent(
       Delivery delivery, String header, String typeField, Optional<String> type) {
-    if (!Labels.isLabel(type.orElse(null))) {
-      return new Unidentified(Labels.errorMessage("the body's field " + typeField, type.isEmpty()));
+    if (!LabelValidator.isLabel(type.orElse(null))) {
+      return new Unidentified(
+          LabelValidator.errorMessage("the body's field " + typeField, type.isEmpty()));
     }
     Optional<String> id = delivery.headers().first(header);
-    if (id.isPresent() && !Labels.isLabel(id.get())) {
-      return new Unidentified(Labels.errorMessage("header " + header, false));
+    if (id.isPresent() && !LabelValidator.isLabel(id.get())) {
+      return new Unidentified(LabelValidator.errorMessage("header " + header, false));
     }
     String deliveryId = id.orElse("");
     String eventId = contentId(deliveryId, type.get(), delivery.body());
@@ -36,8 +37,9 @@ public sealed interface Identification {
   }
 
   /**
-   * Returns the hash of the event type and the body. An imported or recovered event uses its
-   * delivery id instead, because two runs can build different bodies for the same event.
+   * Returns an event id that is the hash of the event type and the body. For an event from {@code
+   * hookline import} or {@code hookline reconcile}, it returns the delivery id instead, because two
+   * runs can build different bodies for the same event.
    */
   static String contentId(String deliveryId, String eventType, byte[] body) {
     return deliveryId.startsWith(IMPORT_PREFIX) || deliveryId.startsWith(RECONCILE_PREFIX)
@@ -46,7 +48,8 @@ public sealed interface Identification {
   }
 
   /**
-   * An identified event. Each id is a valid {@linkplain Labels label}, or empty where noted.
+   * An identified event. Each id is a valid {@linkplain LabelValidator label}, or empty where
+   * noted.
    *
    * @param eventId the deduplication id, unique within the organisation and source
    * @param hookId the provider's id of the webhook; empty if it sends none
@@ -62,15 +65,18 @@ public sealed interface Identification {
       Optional<Instant> eventTime,
       boolean retriesDiffer)
       implements Identification {
-    /** Identifies an event whose time the job reads, and whose retries have the same body. */
+    /**
+     * Creates a result for an event whose time the job reads from the payload, and whose retries
+     * have the same body.
+     */
     public Identified(String eventId, String hookId, String deliveryId, String eventType) {
       this(eventId, hookId, deliveryId, eventType, Optional.empty(), false);
     }
   }
 
   /**
-   * The request is not an event but a test of the URL. The sender expects this field in the
-   * response.
+   * A request with which the sender tests the URL, rather than an event. The sender expects a
+   * response that contains this field and value.
    */
   record Handshake(String field, String value) implements Identification {}
 

@@ -7,7 +7,7 @@ import dev.hookline.clients.clickhouse.Replicas;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.facts.graph.Timeline;
 import dev.hookline.factstore.Backlog.Task;
-import dev.hookline.factstore.InsertLog.InsertedRows;
+import dev.hookline.factstore.InsertFinder.InsertedRows;
 import dev.hookline.factstore.ScopeMarks.Mark;
 import java.io.ByteArrayOutputStream;
 import java.security.SecureRandom;
@@ -28,28 +28,33 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Keeps the fact tables equal to what the objects give. A new store compares every scope, so it
- * needs no state from an earlier store. Several stores may run at once.
+ * Keeps the fact tables up to date by recomputing the facts of each scope whose objects have
+ * changed. A new store compares every scope with the tables, so it needs no state from an earlier
+ * store. Several stores may run at once.
  *
- * <p>One thread calls {@link #update} again and again, and another thread {@link #updateLarge}.
- * Both throw if ClickHouse fails, and may then be called again.
+ * <p>One thread calls {@link #update} repeatedly, and a second thread calls {@link #updateLarge}.
+ * Both methods throw if ClickHouse fails, and may then be called again.
  */
 public final class FactStore {
 
-  /** Facts of a scope that are missing, wrong or left over in a table. */
+  /** The number of missing, wrong or surplus rows that one scope has in one fact table. */
   public record Mismatch(Scope scope, String table, long rows) {}
 
   /**
-   * The bounds of a store.
+   * The memory limit and the thresholds of a store.
    *
-   * @param heapBytes for the cache and the running computations
-   * @param incrementalFrom the number of objects from which an event no longer reads a whole scope
-   * @param checkDelay from an update in memory until the scope is computed from nothing
+   * @param heapBytes the heap budget for the cache and the running computations
+   * @param incrementalFrom the number of objects from which a scope is updated incrementally
+   * @param checkDelay the time from an incremental update in memory until the scope is verified by
+   *     recomputing it from scratch
    */
   record Limits(long heapBytes, long incrementalFrom, Duration checkDelay) {
     static final Limits DEFAULT = ofHeap(Runtime.getRuntime().maxMemory());
 
-    /** Leaves 30 % of a heap, and at least 64 MiB, to the write buffers and the other tasks. */
+    /**
+     * Returns the limits for a heap of the given size. They leave 30 % of the heap, and normally at
+     * least 64 MiB, to the write buffers and the worker's other tasks.
+     */
     static Limits ofHeap(long bytes) {
       long share = Math.min(bytes / 10 * 7, bytes - (64 << 20));
       return new Limits(Math.max(share, bytes / 4), 5_000, Duration.ofDays(1));
@@ -63,35 +68,37 @@ public final class FactStore {
   private final ClickHouseClient clickHouse;
   private final Limits limits;
   private final Consumer<String> beforeStep;
-  private final InsertLog log;
-  private final Map<String, Organisation> organisations = new ConcurrentSkipListMap<>();
+  private final InsertFinder inserts;
+  private final Map<String, OrganisationPlanner> organisations = new ConcurrentSkipListMap<>();
   private final Map<Scope, String> errors = new ConcurrentHashMap<>();
   private final AtomicBoolean hasWorked = new AtomicBoolean(true);
   private volatile long writer = RANDOM.nextLong();
-  private Position position = Position.START;
+  private InsertPosition position = InsertPosition.START;
   private Instant publishedAt = Instant.EPOCH;
 
-  /** Creates a store. The client is the writer's. */
+  /** Creates a store. The client must be that of ClickHouse's writer user. */
   public FactStore(ClickHouseClient clickHouse) {
     this(clickHouse, Limits.DEFAULT, step -> {});
   }
 
   /**
-   * Calls {@code beforeStep} with each "insert", with each scope before its rules, and with "part
-   * of" and the kind of a scope that is updated incrementally.
+   * Creates a store with a hook for tests.
+   *
+   * @param beforeStep is called with "insert" before each insert, with the scope's name before each
+   *     computation, and with "part of " and the scope's kind before each incremental update
    */
   FactStore(ClickHouseClient clickHouse, Limits limits, Consumer<String> beforeStep) {
     this.clickHouse = clickHouse;
     this.limits = limits;
     this.beforeStep = beforeStep;
-    this.log = new InsertLog(clickHouse);
+    this.inserts = new InsertFinder(clickHouse);
     this.cache = new ScopeCache(limits.heapBytes());
   }
 
   /**
    * Brings all facts up to date.
    *
-   * @throws HooklineException after all other scopes are written, if one cannot be computed
+   * @throws HooklineException if a scope cannot be computed; all other scopes are written first
    */
   public static void updateAll(ClickHouseClient clickHouse) {
     requireNone(new FactStore(clickHouse).catchUp());
@@ -113,7 +120,7 @@ public final class FactStore {
     store.poll();
     List<Mismatch> mismatches = new ArrayList<>();
     Map<Scope, String> errors = new HashMap<>();
-    for (Organisation organisation : store.organisations.values()) {
+    for (OrganisationPlanner organisation : store.organisations.values()) {
       organisation.plan(store.position.time());
       organisation.backlog.removeIf(selected.negate());
       for (boolean large : List.of(false, true)) {
@@ -127,10 +134,10 @@ public final class FactStore {
   }
 
   /**
-   * Computes some scopes again, one at a time, and compares them with the tables. Writes nothing.
-   * Any thread may call it.
+   * Recomputes the given scopes one at a time, and compares them with the tables. It writes
+   * nothing, and may be called from any thread.
    *
-   * @param scopes some of {@link #smallScopes}
+   * @param scopes a subset of {@link #smallScopes}
    */
   public List<Mismatch> differences(List<Scope> scopes) {
     List<Mismatch> mismatches = new ArrayList<>();
@@ -150,8 +157,8 @@ public final class FactStore {
   }
 
   /**
-   * Looks for inserts, updates the small scopes, and publishes the progress. Organisations take
-   * turns, with one batch each. It looks for inserts again while batches remain.
+   * Polls for inserts, updates the affected small scopes, and publishes the watermarks. Each round
+   * computes one batch per organisation, and rounds are repeated until no small batch is left.
    *
    * @return whether objects were inserted since the last call
    */
@@ -160,7 +167,7 @@ public final class FactStore {
     do {
       hasNewObjects |= poll();
       RuntimeException failure = null;
-      for (Organisation organisation : organisations.values()) {
+      for (OrganisationPlanner organisation : organisations.values()) {
         try {
           organisation.plan(position.time());
           writeBatch(organisation, /* large= */ false);
@@ -176,19 +183,25 @@ public final class FactStore {
     return hasNewObjects;
   }
 
-  /** Updates one large scope or some failed scopes of each organisation, unless throttled. */
+  /**
+   * Updates one large scope, or retries some failed scopes, in each organisation. Scopes that are
+   * still throttled after their last update are skipped.
+   */
   public void updateLarge() {
-    for (Organisation organisation : organisations.values()) {
+    for (OrganisationPlanner organisation : organisations.values()) {
       writeBatch(organisation, /* large= */ true);
     }
   }
 
-  /** Returns how many scopes keep old facts, because they could not be computed. Thread-safe. */
+  /** Returns the number of scopes that could not be computed. Thread-safe. */
   public int failedScopes() {
     return errors.size();
   }
 
-  /** Returns the last scope of each organisation that the daily check corrected. Thread-safe. */
+  /**
+   * Returns, for each organisation, the last scope in which the daily check found and corrected
+   * stale facts. Thread-safe.
+   */
   public List<Scope> staleScopes() {
     return organisations.values().stream()
         .map(org -> org.lastStaleScope)
@@ -196,10 +209,10 @@ public final class FactStore {
         .toList();
   }
 
-  /** Updates all changed scopes at once, and returns why some failed. */
+  /** Updates all changed scopes without throttling, and returns the error of each failed scope. */
   Map<Scope, String> catchUp() {
     poll();
-    for (Organisation organisation : organisations.values()) {
+    for (OrganisationPlanner organisation : organisations.values()) {
       organisation.plan(position.time());
       do {
         organisation.backlog.endThrottles();
@@ -211,26 +224,30 @@ public final class FactStore {
     return Map.copyOf(errors);
   }
 
-  /** Returns whether there are new objects. Without inserts, it only queries metadata. */
+  /**
+   * Passes new inserts to the organisations' planners, and returns whether there were new objects.
+   * If nothing was inserted, it queries only ClickHouse's metadata.
+   */
   private boolean poll() {
-    Position next = log.position();
+    InsertPosition next = inserts.position();
     if (next.time().isBefore(position.time())) {
       // The clock was set back, so the times in memory would overstate the progress.
-      position = Position.START;
+      position = InsertPosition.START;
       publishedAt = Instant.EPOCH;
-      organisations.values().forEach(Organisation::forgetProgress);
+      organisations.values().forEach(OrganisationPlanner::forgetProgress);
     }
     boolean continues = next.continues(position);
-    Position from = continues ? position : Position.START;
+    InsertPosition from = continues ? position : InsertPosition.START;
     if (!continues) {
-      // The objects of the store's own facts may be gone. So these count as another writer's facts.
+      // Objects may have vanished, which would make the facts that this store wrote stale. With a
+      // new writer id, those facts look like another writer's, and so are recomputed.
       writer = RANDOM.nextLong();
     }
-    List<Scope> stale = log.staleScopes(from, next, writer);
-    List<InsertedRows> inserted = log.objects(from, next);
-    List<String> withNewCatalog = log.catalogs(from, next);
+    List<Scope> stale = inserts.staleScopes(from, next, writer);
+    List<InsertedRows> inserted = inserts.objects(from, next);
+    List<String> withNewCatalog = inserts.catalogs(from, next);
     if (!continues) {
-      organisations.values().forEach(Organisation::reset);
+      organisations.values().forEach(OrganisationPlanner::reset);
     }
     stale.forEach(scope -> organisation(scope.org()).addStale(scope));
     inserted.forEach(rows -> organisation(rows.org()).add(rows));
@@ -239,13 +256,13 @@ public final class FactStore {
     return !inserted.isEmpty();
   }
 
-  private Organisation organisation(String org) {
+  private OrganisationPlanner organisation(String org) {
     return organisations.computeIfAbsent(
-        org, name -> new Organisation(clickHouse, name, cache, limits, position.time()));
+        org, name -> new OrganisationPlanner(clickHouse, name, cache, limits, position.time()));
   }
 
-  /** Returns false if no batch was ready. */
-  private boolean writeBatch(Organisation organisation, boolean large) {
+  /** Computes and writes the organisation's next batch. Returns false if no batch was ready. */
+  private boolean writeBatch(OrganisationPlanner organisation, boolean large) {
     List<Task> batch = organisation.backlog.take(large);
     if (batch.isEmpty()) {
       return false;
@@ -255,18 +272,20 @@ public final class FactStore {
     try {
       ScopeMarks marks = ScopeMarks.read(clickHouse, batch);
       FactWriter rows = new FactWriter(this::insert, marks, writer);
-      Update.Environment environment =
-          new Update.Environment(cache, beforeStep, large, /* isAudit= */ false);
-      results = new Update(clickHouse, organisation, marks, environment, rows).run(batch);
+      BatchUpdater.Environment environment =
+          new BatchUpdater.Environment(cache, beforeStep, large, /* isAudit= */ false);
+      results = new BatchUpdater(clickHouse, organisation, marks, environment, rows).run(batch);
       rows.finish(results);
     } catch (RuntimeException | Error e) {
-      // An insert that timed out may still arrive. It must then count as that of another writer.
+      // An insert that timed out may still arrive. With a new writer id, its rows look like another
+      // writer's, so their scope is recomputed.
       writer = RANDOM.nextLong();
       batch.forEach(task -> organisation.backlog.fail(task.scope()));
       throw e;
     }
     noteErrors(results, errors);
-    // A busy large scope thus leaves a fifth of the time to readers and other large scopes.
+    // The pause keeps a busy large scope from using more than four fifths of the time, which leaves
+    // the rest to readers and other large scopes.
     long throttleNanos = large ? (System.nanoTime() - start) / 4 : 0;
     for (Task task : batch) {
       if (results.containsKey(task.scope())) {
@@ -280,20 +299,23 @@ public final class FactStore {
   }
 
   private Map<Scope, Mark> audit(
-      Organisation organisation, List<Task> batch, List<Mismatch> mismatches) {
+      OrganisationPlanner organisation, List<Task> batch, List<Mismatch> mismatches) {
     Map<Mismatch, Long> counts = new LinkedHashMap<>();
     Consumer<StoredRows.Write> counter =
         row -> counts.merge(new Mismatch(row.scope(), row.table().name(), 0), 1L, Long::sum);
     ScopeMarks marks = ScopeMarks.read(clickHouse, batch);
-    Update.Environment environment =
-        new Update.Environment(cache, beforeStep, /* isLarge= */ true, /* isAudit= */ true);
+    BatchUpdater.Environment environment =
+        new BatchUpdater.Environment(cache, beforeStep, /* isLarge= */ true, /* isAudit= */ true);
     Map<Scope, Mark> results =
-        new Update(clickHouse, organisation, marks, environment, counter).run(batch);
+        new BatchUpdater(clickHouse, organisation, marks, environment, counter).run(batch);
     counts.forEach((key, rows) -> mismatches.add(new Mismatch(key.scope(), key.table(), rows)));
     return results;
   }
 
-  /** The row without an organisation holds for all of them. */
+  /**
+   * Writes the watermarks to {@code fact_progress}, if there was work or the idle interval has
+   * passed. The row with an empty organisation has the minimum over all organisations.
+   */
   private void publish() {
     Instant polledAt = position.time();
     if (hasWorked.getAndSet(false) || polledAt.isAfter(publishedAt.plus(IDLE_PROGRESS_INTERVAL))) {
@@ -308,7 +330,10 @@ public final class FactStore {
     }
   }
 
-  /** The latest time wins a merge, so a row from a wrong clock would replace all true rows. */
+  /**
+   * Deletes watermarks that lie in the future. Such a row comes from a wrong clock, and would
+   * replace all correct rows because a merge keeps the latest time.
+   */
   private void removeFutureProgress() {
     String isFuture = "current_at > now64(3)";
     if (!clickHouse.strings(Sql.of("SELECT org FROM fact_progress WHERE " + isFuture)).isEmpty()) {

@@ -5,11 +5,13 @@ import dev.hookline.clients.clickhouse.Sql;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** Follows the inserts into one table of objects, so that a copy in memory stays current. */
+/**
+ * Polls one object table for new rows, so that the caller can keep an in-memory copy up to date.
+ */
 public final class InsertWatcher {
   private final ClickHouseClient clickHouse;
   private final String table;
-  private Position position = Position.START;
+  private InsertPosition position = InsertPosition.START;
 
   /** Creates a watcher without sending a query. */
   public InsertWatcher(ClickHouseClient clickHouse, String table) {
@@ -18,11 +20,13 @@ public final class InsertWatcher {
   }
 
   /**
-   * Runs a query on the rows that were inserted since the last successful poll. A row can be
-   * reported again. Without inserts, it reads only metadata.
+   * Runs a query on the rows that were inserted since the last successful poll. A row may be
+   * reported more than once. If nothing was inserted, only ClickHouse's metadata is read.
    *
-   * @param query has {@code FROM %s}, which further conditions follow with {@code AND}
-   * @param reset runs first if all rows count as new: at the start, and if rows may have vanished
+   * @param query must contain {@code FROM %s}. The placeholder expands to the table and a WHERE
+   *     clause, so further conditions must start with {@code AND}.
+   * @param reset is called before all rows are reported from the beginning, which happens at the
+   *     first poll and whenever rows may have vanished
    */
   public <T> void poll(
       String query,
@@ -30,9 +34,9 @@ public final class InsertWatcher {
       Runnable reset,
       Class<T> type,
       Consumer<T> consumer) {
-    Position next = new InsertLog(clickHouse).position();
+    InsertPosition next = new InsertFinder(clickHouse).position();
     if (!next.continues(position)) {
-      position = Position.START;
+      position = InsertPosition.START;
       reset.run();
     }
     if (next.hasNewRows(position, table)) {

@@ -19,7 +19,9 @@ import org.jspecify.annotations.Nullable;
 /** Reports the {@link FactProgress} to the pipeline's status and alert rules. */
 public final class MetricsProgress implements ApplicationProgress {
 
-  /** Applies while the worker does not respond. It may only be restarting. */
+  /**
+   * The tolerated age of the facts while the worker does not respond, as it may only be restarting.
+   */
   private static final Duration MAX_UNATTENDED_AGE = Duration.ofSeconds(20);
 
   @Override
@@ -38,7 +40,7 @@ public final class MetricsProgress implements ApplicationProgress {
     if (FactTable.ALL.stream().map(FactTable::name).noneMatch(tables::contains)) {
       return () -> {};
     }
-    FactReads reads = new FactReads(clickHouse);
+    FactReadGuard reads = new FactReadGuard(clickHouse);
     OptionalLong begin = reads.begin(org);
     requireWholeUpdates(begin.isPresent(), org);
     return () -> requireWholeUpdates(reads.isConsistent(org, begin.getAsLong()), org);

@@ -3,7 +3,7 @@ package dev.hookline.factstore;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.facts.deployment.ServiceDirectory;
 import dev.hookline.model.DeploymentReport;
-import dev.hookline.model.Reconciliations;
+import dev.hookline.model.FluxReportIds;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -11,16 +11,18 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Selects the reports of deployments, without Flux's repeats within a day. The rules would drop
- * these repeats too, but one Kustomization sends up to half a million in a year.
+ * Builds the SQL that selects deployment reports, leaving out those that Flux repeats within a day.
+ * The delivery rules would drop these repeats too, but one Kustomization sends up to half a million
+ * a year.
  *
- * <p>A late report can turn the next report from a repeat into a rollback. So the reports with one
- * {@link Reconciliations day and target} share their changed id, and are read again together.
+ * <p>A late report can turn the next report from a repeat into a rollback. All reports with the
+ * same {@link FluxReportIds day and target} therefore have the same id in {@link ChangedIds}, and
+ * are read again together.
  */
 final class ReportSelection {
-  /** {@link #changedId} in SQL. */
+  /** The SQL equivalent of {@link #changedId}. */
   static final String CHANGED_ID =
-      "if(source = 'flux', left(id, " + Reconciliations.PREFIX_LENGTH + "), id)";
+      "if(source = 'flux', left(id, " + FluxReportIds.PREFIX_LENGTH + "), id)";
 
   private static final String WITHOUT_REPEATS =
       """
@@ -32,7 +34,10 @@ final class ReportSelection {
               WHERE org = {org:String} AND source = 'flux' AND %s AND %s)
           WHERE state != previous_state))""";
 
-  /** The columns that tell which commits a repository has. Their first 7 digits have an index. */
+  /**
+   * The commit hash column of each table that shows which commits a repository contains. The first
+   * 7 digits of these columns are indexed.
+   */
   static final Map<String, String> HASH_COLUMNS =
       Map.of("commits", "sha", "pushes", "after_sha", "pull_requests", "merge_commit_sha");
 
@@ -51,7 +56,10 @@ final class ReportSelection {
 
   private ReportSelection() {}
 
-  /** Gives each report without a repository the {@link ServiceDirectory#HOLDER}s of its commit. */
+  /**
+   * Wraps a query of reports so that an empty {@code repository} is replaced by the repositories
+   * that contain the report's commit, each prefixed with {@link ServiceDirectory#HOLDER}.
+   */
   static Sql withHolders(Sql reports) {
     List<Sql> holders = new ArrayList<>();
     HASH_COLUMNS.forEach((table, column) -> holders.add(Sql.of(HOLDERS.formatted(table, column))));
@@ -60,12 +68,15 @@ final class ReportSelection {
   }
 
   static String changedId(DeploymentReport report) {
-    return Reconciliations.includes(report)
-        ? report.id().substring(0, Reconciliations.PREFIX_LENGTH)
+    return FluxReportIds.isFromFlux(report)
+        ? report.id().substring(0, FluxReportIds.PREFIX_LENGTH)
         : report.id();
   }
 
-  /** The primary index cannot use {@link #CHANGED_ID}, so the condition also bounds the id. */
+  /**
+   * Returns the SQL condition for the changed reports, without Flux's repeats. It also sets a lower
+   * bound on {@code id}, because the primary index cannot use {@link #CHANGED_ID}.
+   */
   static Sql condition(ChangedIds changed) {
     InputTable<?> table = InputTable.of(DeploymentReport.class);
     boolean readsAll = changed.overflowed().contains(table.group());
@@ -80,7 +91,7 @@ final class ReportSelection {
 
   private static Sql fromFirstDay(Set<String> changedIds) {
     return changedIds.stream()
-        .filter(id -> id.length() == Reconciliations.PREFIX_LENGTH)
+        .filter(id -> id.length() == FluxReportIds.PREFIX_LENGTH)
         .min(Comparator.naturalOrder())
         .map(first -> Sql.of("id >= {first_id:String}").bind("first_id", first))
         .orElse(Sql.of("false"));

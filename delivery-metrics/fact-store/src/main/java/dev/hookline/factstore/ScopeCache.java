@@ -10,16 +10,18 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the busy delivery scopes in memory, and bounds the heap of all facts. The scope that was
- * unused for the longest time makes room for a computation. Thread-safe.
+ * An LRU cache of the delivery scopes that are updated incrementally. The cache and the running
+ * computations share one heap budget, and entries are evicted when a computation needs the room.
+ * Thread-safe.
  */
 final class ScopeCache {
 
   /**
-   * What an update leaves for the next update.
+   * The state of a delivery scope that is kept from one update to the next.
    *
-   * @param workflows the deploying workflows of each repository whose objects it has
-   * @param bytesPerObject without the links and rows, whose number depends on the services
+   * @param workflows the deploying workflows of each repository, at the time the objects were read
+   * @param bytesPerObject the estimated heap per object. It excludes links and fact rows, whose
+   *     number depends on the services.
    */
   record Entry(
       Map<RepositoryKey, List<String>> workflows,
@@ -35,13 +37,13 @@ final class ScopeCache {
       return new Entry(workflows, objects, snapshot, rows, bytesPerObject);
     }
 
-    void computeFromNothing(FactSink facts) {
+    void computeFromScratch(FactSink facts) {
       rows.retractAll();
       computed.compute(objects.all(), facts);
     }
   }
 
-  /** A computation needs more heap than it may have. */
+  /** Thrown if a computation exceeds its share of the heap budget. */
   static final class TooLargeException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
@@ -52,7 +54,10 @@ final class ScopeCache {
     }
   }
 
-  /** The estimated heap of one computation. {@link #accept} adds bytes, and throws at the limit. */
+  /**
+   * Tracks the estimated heap of one computation. {@link #accept} adds bytes, and throws {@link
+   * TooLargeException} if they exceed the limit.
+   */
   final class Reservation implements LongConsumer, AutoCloseable {
     private long limit;
     private long bytes;
@@ -70,7 +75,10 @@ final class ScopeCache {
       }
     }
 
-    /** Takes over the bytes of a cache entry. They count only against the whole heap. */
+    /**
+     * Adds the bytes of an entry that was taken out of the cache. The limit of this reservation
+     * grows by the same amount, up to the whole budget.
+     */
     void takeOver(long cachedBytes) {
       limit = Math.min(maxBytes, limit + cachedBytes);
       accept(cachedBytes);
@@ -95,7 +103,10 @@ final class ScopeCache {
     this.maxBytes = maxBytes;
   }
 
-  /** Small scopes are computed beside a large scope, so they get only a part of the heap. */
+  /**
+   * Starts a reservation. A batch of small scopes is limited to a quarter of the budget, because it
+   * may run at the same time as a large scope.
+   */
   Reservation reserve(boolean large) {
     return new Reservation(large ? maxBytes : maxBytes / 4);
   }
@@ -109,7 +120,10 @@ final class ScopeCache {
     use(entry.bytes());
   }
 
-  /** Takes an entry out, so that a failed update leaves nothing behind. */
+  /**
+   * Removes and returns an entry, or null if there is none. An update takes its entry out while it
+   * runs, so that a failure leaves no half-updated entry in the cache.
+   */
   synchronized @Nullable Entry remove(Scope scope) {
     Entry entry = entries.remove(scope);
     usedBytes -= entry == null ? 0 : entry.bytes();

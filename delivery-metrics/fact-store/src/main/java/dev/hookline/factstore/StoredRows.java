@@ -17,7 +17,10 @@ import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** A hash of each stored fact of a scope. It tells which computed facts differ from the tables. */
+/**
+ * Holds a hash of each stored fact row of a scope, and compares newly computed facts with these
+ * hashes to find the rows that must be inserted or deleted.
+ */
 final class StoredRows implements FactSink {
 
   /** A row to insert. Its content is in RowBinary. */
@@ -26,10 +29,13 @@ final class StoredRows implements FactSink {
   private static final int ROW_BYTES = 120;
   private static final int MAX_PENDING_WRITES = 20_000;
 
-  /** The maximum number of facts with one key. Their row ids follow the hash of the key. */
+  /**
+   * The maximum number of facts with the same key. Their row ids are the key's hash plus a slot
+   * number.
+   */
   private static final int MAX_SLOTS = 1 << 20;
 
-  /** A stored row. Running it retracts its fact. */
+  /** The hashes and the version of one stored row. {@link #run} retracts its fact. */
   private final class Row implements Runnable {
     final FactTable table;
     final long keyHash;
@@ -37,7 +43,7 @@ final class StoredRows implements FactSink {
     long version;
     long hash;
 
-    /** Whether the rules have given this row, and have not retracted it. */
+    /** Whether the computation has produced this row's fact, and has not retracted it since. */
     boolean isTaken;
 
     @Nullable Row nextWithKey;
@@ -82,9 +88,9 @@ final class StoredRows implements FactSink {
   }
 
   /**
-   * Reads the facts of some scopes.
+   * Reads the stored facts of the given scopes, which belong to one organisation.
    *
-   * @param part a condition that selects a part of the facts, or {@link Conditions#ALL}
+   * @param part a condition that selects a part of the facts, or {@link Conditions#ALL} /
    */
   static Map<Scope, StoredRows> read(
       ClickHouseClient clickHouse,
@@ -107,8 +113,9 @@ final class StoredRows implements FactSink {
     return byScope;
   }
 
-  /** The subquery lets FINAL skip all other rows of the scope. */
+  /** Returns the query for a table's stored rows. */
   private static Sql select(FactTable table, Sql scopes, Sql part) {
+    // For a part of a scope, the subquery on row_id lets FINAL skip the scope's other rows.
     String select =
         "SELECT scope, row_id, version, %s FROM %s FINAL WHERE %%s AND %%s"
             .formatted(table.columnNames(), table.name());
@@ -124,7 +131,7 @@ final class StoredRows implements FactSink {
     long storedVersion = RowBinary.readLong(in);
     encoder.encode(table, RowBinary.read(table.type(), in));
     long slot = id - encoder.keyHash();
-    // A row whose id does not fit its key matches no fact, and is deleted.
+    // A row whose id does not derive from its key can match no fact, so it will be deleted.
     Row row =
         slot > 0 && slot <= MAX_SLOTS
             ? new Row(table, id - slot, (int) slot)
@@ -135,12 +142,15 @@ final class StoredRows implements FactSink {
     checksum += id ^ storedVersion;
   }
 
-  /** Returns the sum of {@code bitXor(row_id, version)}, with all writes that were passed on. */
+  /**
+   * Returns the sum of {@code bitXor(row_id, version)} over the rows, including all writes that
+   * have been flushed.
+   */
   long checksum() {
     return checksum;
   }
 
-  /** Returns the estimated heap of the rows, and of what their rules have reserved. */
+  /** Returns the estimated heap of the rows, plus what the computation has reserved. */
   long bytes() {
     return rowBytes + ruleBytes;
   }
@@ -152,20 +162,24 @@ final class StoredRows implements FactSink {
   }
 
   /**
-   * Runs the rules, and passes on the rows that make the tables equal to their result. If the rules
-   * throw, only {@link #checksum} stays valid.
+   * Runs the computation, and sends {@code newWrites} the inserts and tombstones that make the
+   * tables equal to its result. If the computation throws, only {@link #checksum} remains valid.
    */
-  void compare(Rules rules, long newVersion, Consumer<Write> newWrites, LongConsumer newHeap) {
+  void compare(
+      ScopeComputation computation,
+      long newVersion,
+      Consumer<Write> newWrites,
+      LongConsumer newHeap) {
     heap = newHeap;
     version = newVersion;
     writes = newWrites;
-    rules.compute(this);
+    computation.compute(this);
     retracted.stream().filter(row -> !row.isTaken && row.hash != 0).forEach(this::delete);
     retracted = new ArrayList<>();
-    passOn();
+    flushWrites();
   }
 
-  /** Retracts all facts, before the rules start from nothing. */
+  /** Retracts all facts, in preparation for a computation from scratch. */
   void retractAll() {
     reserve(-ruleBytes);
     for (Map<Long, Row> rows : tables.values()) {
@@ -194,12 +208,15 @@ final class StoredRows implements FactSink {
       row.hash = hash;
     }
     if (pending.size() == MAX_PENDING_WRITES) {
-      passOn();
+      flushWrites();
     }
     return row;
   }
 
-  /** Facts with the same key are all kept, whatever their order. A row with equal content wins. */
+  /**
+   * Returns the row in which to store a fact. Several facts may have the same key and arrive in any
+   * order, so it prefers a free row with equal content, then any free row, and otherwise adds one.
+   */
   private Row rowFor(FactTable table, long keyHash, long hash) {
     Row free = null;
     int lastSlot = 0;
@@ -213,8 +230,8 @@ final class StoredRows implements FactSink {
   }
 
   /**
-   * Deletes a row from its table. A row that shares its key stays in memory, for the next such
-   * fact.
+   * Queues a tombstone for a row. If other rows have the same key, the row stays in memory, so that
+   * a later fact with that key can reuse its slot.
    */
   private void delete(Row row) {
     pending.add(
@@ -228,7 +245,7 @@ final class StoredRows implements FactSink {
     }
   }
 
-  private void passOn() {
+  private void flushWrites() {
     pending.forEach(writes);
     pending.clear();
     checksum += pendingChecksum;

@@ -51,9 +51,10 @@ class FactStoreFaultsIT extends FactStoreFixture {
     assertThat(isConsistent()).isTrue();
   }
 
-  /** The objects alone fit. Each change of the library adds a link and a row for each service. */
   @Test
   void aSharedLibraryThatDoesNotFitTheHeapIsReportedAndStopsNoOtherScope() {
+    // The objects alone fit into the heap, but each change of the library adds a link and a row for
+    // each service.
     insertMonorepo(/* pullRequests= */ 10_000, /* services= */ 50);
     insert(issue(1, 7, "second"));
     FactStore.Limits heapOf102Mib = FactStore.Limits.ofHeap(102 << 20);
@@ -68,7 +69,8 @@ class FactStoreFaultsIT extends FactStoreFixture {
   }
 
   /**
-   * Every second pull request changes a library of all services. One service deploys each merge.
+   * Inserts a monorepo in which every second pull request changes a library that all services
+   * share. Each merge is deployed by one service.
    */
   private void insertMonorepo(int pullRequests, int services) {
     String entry =
@@ -101,9 +103,9 @@ class FactStoreFaultsIT extends FactStoreFixture {
                             table.formatted("org, source, event_id, repo_id"), values, merges)));
   }
 
-  /** The inserts are: first mark, deployments, issues, last mark, progress. */
   @Test
   void aKillBeforeAnyInsertShowsAndIsRepaired() {
+    // An update has five inserts: first mark, deployments, issues, last mark and progress.
     for (int kill = 1; kill <= 5; kill++) {
       insert(issue(1, 7, "title " + kill), deployment("environment " + kill));
       assertThatThrownBy(store(atInsert(kill, FactStoreFaultsIT::kill))::update)
@@ -236,7 +238,7 @@ class FactStoreFaultsIT extends FactStoreFixture {
 
   @Test
   void aReaderNoticesAnUpdateDuringItsQuery() {
-    FactReads reads = new FactReads(writer);
+    FactReadGuard reads = new FactReadGuard(writer);
     long begin = reads.begin("acme").orElseThrow();
     assertThat(reads.isConsistent("acme", begin)).isTrue();
     insert(issue(1, 7, "second"));

@@ -19,7 +19,10 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Each test starts with one repository, whose issue 1 has the title "first". */
+/**
+ * The base class of the fact store's tests. Each test starts with one repository, whose issue 1 has
+ * the title "first".
+ */
 abstract class FactStoreFixture {
 
   @RegisterExtension
@@ -55,7 +58,7 @@ abstract class FactStoreFixture {
   }
 
   static boolean isConsistent() {
-    FactReads reads = new FactReads(writer);
+    FactReadGuard reads = new FactReadGuard(writer);
     return reads.begin("acme").stream().anyMatch(begin -> reads.isConsistent("acme", begin));
   }
 
@@ -67,7 +70,7 @@ abstract class FactStoreFixture {
     return new Repository(origin(), 7, name, "main");
   }
 
-  /** An issue without a title is deleted. */
+  /** Returns an issue. An empty title makes it a deleted issue. */
   Issue issue(long id, long repoId, String title, String... labels) {
     return new Issue(
         origin(),

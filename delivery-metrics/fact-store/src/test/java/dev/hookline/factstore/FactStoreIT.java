@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hookline.contract.EventIdentity;
 import dev.hookline.model.Account;
 import dev.hookline.model.DeploymentReport;
+import dev.hookline.model.FluxReportIds;
 import dev.hookline.model.IncidentReport;
 import dev.hookline.model.IssueTransition;
 import dev.hookline.model.ObjectTypes;
 import dev.hookline.model.Origin;
-import dev.hookline.model.Reconciliations;
 import dev.hookline.model.Repository;
 import dev.hookline.model.Tag;
 import dev.hookline.model.WorkflowRun;
@@ -377,7 +377,7 @@ class FactStoreIT extends FactStoreFixture {
   private DeploymentReport reconciled(int second, String commit) {
     Instant at = TIME.plusSeconds(second);
     Origin origin = new Origin("acme", "flux", "e" + ++version, version);
-    String id = Reconciliations.id("0123456789ab", at);
+    String id = FluxReportIds.id("0123456789ab", at);
     return new DeploymentReport(origin, id, "cart", "", commit, "prod", "success", at, "", "");
   }
 

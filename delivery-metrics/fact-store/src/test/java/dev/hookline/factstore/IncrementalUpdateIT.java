@@ -7,7 +7,7 @@ import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.model.DeploymentStatus;
 import dev.hookline.model.IssueTransition;
 import dev.hookline.schema.MigratedDatabase;
-import dev.hookline.testsupport.proxy.RowCountingProxy;
+import dev.hookline.testsupport.proxy.ClickHouseProxy;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Cases of incremental updates that are too rare for {@link FactStorePropertyIT}. */
+/** Tests cases of incremental updates that are too rare for {@link FactStorePropertyIT} to find. */
 class IncrementalUpdateIT extends FactStoreFixture {
 
   private static final Scope DELIVERY = new Scope("acme", "delivery/github:7");
@@ -63,7 +63,8 @@ class IncrementalUpdateIT extends FactStoreFixture {
   @Test
   void theDailyCheckCorrectsStaleFactsAndReportsThem() {
     startUpdatingInMemory();
-    // The computation misses an object that its scope has, as it would with an untracked read.
+    // Simulate a bug in the incremental update, by putting an object into the cache without telling
+    // the computation.
     insert(deployment("staging"));
     ScopeCache.Entry entry = store.cache.remove(DELIVERY);
     ObjectReader reader = new ObjectReader(writer, "acme", bytes -> {});
@@ -107,7 +108,7 @@ class IncrementalUpdateIT extends FactStoreFixture {
     assertThat(store.staleScopes()).isEmpty();
   }
 
-  /** Checks take every second turn. */
+  /** Runs a due daily check. It takes two calls, because checks alternate with large scopes. */
   private void runChecks() {
     store.updateLarge();
     store.updateLarge();
@@ -138,18 +139,18 @@ class IncrementalUpdateIT extends FactStoreFixture {
           "INSERT INTO %s FROM (SELECT number + 10 AS n FROM numbers(%d))"
               .formatted(insert, history));
     }
-    Position before = new InsertLog(writer).position();
+    InsertPosition before = new InsertFinder(writer).position();
     insert(issue(1, 7, "second"));
     Scope ci = new Scope("acme", "ci/github/7");
     Scope issues = new Scope("acme", "issues/github/7");
 
-    try (RowCountingProxy proxy = new RowCountingProxy(STACK.clickHouse().httpUrl())) {
+    try (ClickHouseProxy proxy = new ClickHouseProxy(STACK.clickHouse().httpUrl())) {
       ClickHouseClient counted = MigratedDatabase.writerAt(proxy.address(), STACK.clickHouse());
       Sql runIds = Conditions.in("run_id", List.of("1"));
       Sql issueIds = Conditions.in("id", List.of("1"));
-      new InsertLog(counted).objects(before, new InsertLog(writer).position());
+      new InsertFinder(counted).objects(before, new InsertFinder(writer).position());
       ScopeMarks.read(counted, List.of(Backlog.Task.rerouted(ci, TIME)));
-      CiScopes.withRelatives(new ObjectReader(counted, "acme", bytes -> {}), ci, List.of("1"));
+      CiScopeLoader.withRelatives(new ObjectReader(counted, "acme", bytes -> {}), ci, List.of("1"));
       StoredRows.read(
           counted,
           List.of(ci),

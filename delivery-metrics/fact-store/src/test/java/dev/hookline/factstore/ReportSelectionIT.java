@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** How a report that names no repository finds the repository of its commit. */
+/** Tests how a report without a repository is matched to the repository that has its commit. */
 class ReportSelectionIT extends FactStoreFixture {
 
   @Test
@@ -57,13 +57,13 @@ class ReportSelectionIT extends FactStoreFixture {
     }
     insert(report("new", "shop-prod", "abcdef12"));
     ClickHouseClient limited = writer.withSettings(Map.of("max_rows_to_read", "90000"));
-    InsertLog log = new InsertLog(limited);
-    Position beforePush = log.position();
+    InsertFinder log = new InsertFinder(limited);
+    InsertPosition beforePush = log.position();
     insert(push(origin(), 7, "abcdef1234"));
 
     ChangedIds ids =
         ChangedIds.sum(
-            log.objects(beforePush, log.position()).stream().map(InsertLog.InsertedRows::ids));
+            log.objects(beforePush, log.position()).stream().map(InsertFinder.InsertedRows::ids));
 
     assertThat(
             new ObjectReader(limited, "acme", bytes -> {})

@@ -1,7 +1,7 @@
 package dev.hookline.facts;
 
 import dev.hookline.facts.change.Change;
-import dev.hookline.facts.change.Changes;
+import dev.hookline.facts.change.ChangeRegistry;
 import dev.hookline.facts.graph.PullRequestHistory;
 import dev.hookline.facts.graph.RepositoryObjects;
 import dev.hookline.facts.review.LeadTime;
@@ -19,22 +19,27 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Makes the rows of one repository's changes and pull requests. */
+/** Builds the fact rows for the changes and pull requests of one repository. */
 final class ChangeRows {
   private final String org;
-  private final Names names;
+  private final OrganisationDirectory names;
   private final RepositoryObjects repository;
   private final ServiceLinks links;
-  private final CommitPages commitPages;
+  private final CommitUrlBuilder commitUrls;
   private final PullRequestRows pullRequests;
   private final ReviewRows reviews;
 
-  ChangeRows(String org, Names names, Changes changes, ServiceLinks links, ReviewRows reviews) {
+  ChangeRows(
+      String org,
+      OrganisationDirectory names,
+      ChangeRegistry changes,
+      ServiceLinks links,
+      ReviewRows reviews) {
     this.org = org;
     this.names = names;
     this.repository = changes.history().repository();
     this.links = links;
-    this.commitPages = new CommitPages(changes.history());
+    this.commitUrls = new CommitUrlBuilder(changes.history());
     this.pullRequests = new PullRequestRows(org, names, changes, links, reviews);
     this.reviews = reviews;
   }
@@ -53,7 +58,7 @@ final class ChangeRows {
           change,
           mergedRow(change, row),
           deployedAt -> LeadTime.ofRequest(request, firstCommitAt, times, row.hours(), deployedAt));
-    } else if (!change.isOnlyRevert()) {
+    } else if (!change.isDirectRevertOfRequest()) {
       add(
           rows::add,
           change,
@@ -69,8 +74,9 @@ final class ChangeRows {
   }
 
   /**
-   * Adds the row of a change. Once a service has deployed the change, each further service gets a
-   * row with its own deployment and lead time.
+   * Adds the row of a change. If the change belongs to several services and one of them has
+   * deployed it, also adds a {@link SharedChangeFact} for each other service, with that service's
+   * own deployment and lead time.
    */
   private void add(
       Consumer<Fact> rows,
@@ -133,7 +139,7 @@ final class ChangeRows {
     List<String> services = links.servicesOf(change);
     Author author = Author.of(change, names.people(), links.teamOf(services));
     ServiceLinks.Shipment shipment = links.first(change, author.isBot());
-    String url = commitPages.urlOf(commit.sha());
+    String url = commitUrls.urlOf(commit.sha());
     return new ChangeFact(
         org,
         new RepositoryRef(commit.origin().source(), repository.id(), repository.name()),

@@ -1,14 +1,14 @@
 package dev.hookline.facts;
 
-import dev.hookline.facts.change.Changes;
+import dev.hookline.facts.change.ChangeRegistry;
 import dev.hookline.facts.deployment.CorrectedDeployments;
-import dev.hookline.facts.deployment.FurtherTags;
-import dev.hookline.facts.deployment.Rollouts;
+import dev.hookline.facts.deployment.DeploymentAssigner;
+import dev.hookline.facts.deployment.RedundantTagFilter;
+import dev.hookline.facts.deployment.RolloutHistory;
 import dev.hookline.facts.deployment.Service;
 import dev.hookline.facts.deployment.ServiceDirectory;
-import dev.hookline.facts.deployment.Services;
-import dev.hookline.facts.failure.Blame;
-import dev.hookline.facts.failure.Corrections;
+import dev.hookline.facts.failure.CorrectionLookup;
+import dev.hookline.facts.failure.IncidentAttributor;
 import dev.hookline.facts.failure.IncidentCandidate;
 import dev.hookline.facts.graph.History;
 import dev.hookline.facts.graph.RepositoryObjects;
@@ -27,20 +27,23 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Applies the delivery rules to one scope, and then follows the changes of its objects. After each
- * update, the rows are those that a new computation would give. Not thread-safe. After an exception
- * it must be dropped.
+ * Computes the facts of one scope by applying the delivery rules, and updates them incrementally
+ * when the scope's objects change. After each update, the rows equal those of a computation from
+ * scratch.
+ *
+ * <p>Not thread-safe. An instance must be discarded after it has thrown an exception.
  */
 public final class DeliveryComputation {
   private final String org;
-  private final Names names;
+  private final OrganisationDirectory names;
   private final ScopeObjects objects;
   private final FactSink sink;
   private final SortedMap<String, RepositoryFacts> repositories = new TreeMap<>();
   private final List<Runnable> retractions = new ArrayList<>();
 
   /**
-   * Computes all rows. They do not depend on the order of the objects.
+   * Computes all rows and adds them to the sink. The result does not depend on the order of the
+   * objects.
    *
    * @param own the newest state of each object of the scope's repositories. Objects that no rule
    *     needs are ignored.
@@ -48,7 +51,7 @@ public final class DeliveryComputation {
   public DeliveryComputation(
       String org, People people, ScopeObjects scope, Collection<ModelObject> own, FactSink sink) {
     this.org = org;
-    this.names = new Names(people, scope.directory());
+    this.names = new OrganisationDirectory(people, scope.directory());
     this.objects = scope;
     this.sink = sink;
     own.forEach(objects::add);
@@ -64,16 +67,17 @@ public final class DeliveryComputation {
   }
 
   /**
-   * Retracts and adds the rows that a change of the scope may affect.
+   * Updates the rows after objects of the scope have changed, by retracting and adding again each
+   * row that may be affected.
    *
-   * @param removed the instances of the repositories' objects that are gone or outdated
-   * @return false, without any change of the rows, if a new computation is needed. That is so after
-   *     a new catalog, an import of a clone, or a change of the scope's repositories or their
-   *     names.
+   * @param removed the objects that were deleted or replaced, as the same instances that were added
+   * @return false, leaving the rows unchanged, if the scope must be computed from scratch. This
+   *     happens when the catalog changes, a clone is imported, or the scope's repositories or their
+   *     names change.
    */
   public boolean update(
       People people, ScopeObjects scope, List<ModelObject> removed, List<ModelObject> added) {
-    if (!objects.canFollow(scope, removed) || !objects.canFollow(scope, added)) {
+    if (!objects.canUpdateTo(scope, removed) || !objects.canUpdateTo(scope, added)) {
       return false;
     }
     removed.forEach(objects::remove);
@@ -91,21 +95,25 @@ public final class DeliveryComputation {
     return true;
   }
 
-  /** Finds the deployments and the causes of incidents, which may span the repositories. */
+  /**
+   * Runs the steps that can span several repositories (assigning deployments to services and
+   * attributing incidents), and then publishes the rows of each repository.
+   */
   private void publish(ScopeObjects scope) {
-    Map<String, Changes> changes = new TreeMap<>();
+    Map<String, ChangeRegistry> changes = new TreeMap<>();
     repositories.forEach((key, repository) -> changes.put(key, repository.changes()));
-    Services finder = new Services(scope.directory(), changes);
+    DeploymentAssigner finder = new DeploymentAssigner(scope.directory(), changes);
     Map<String, List<Service>> byRepository = finder.assign(scope.reports());
     List<Service> services = byRepository.values().stream().flatMap(List::stream).toList();
     CorrectedDeployments corrected = CorrectedDeployments.apply(scope.corrections(), services);
-    services.forEach(service -> FurtherTags.exclude(service, corrected));
-    List<Rollouts> rollouts = new ArrayList<>();
+    services.forEach(service -> RedundantTagFilter.exclude(service, corrected));
+    List<RolloutHistory> rollouts = new ArrayList<>();
     repositories.forEach(
         (key, repository) -> rollouts.addAll(repository.updateRollouts(byRepository.get(key))));
 
-    Corrections corrections = new Corrections(scope.corrections(), corrected, rollouts);
-    Blame blame = new Blame(rollouts, scope.directory().catalog().incidents(), corrections);
+    CorrectionLookup corrections = new CorrectionLookup(scope.corrections(), corrected, rollouts);
+    IncidentAttributor blame =
+        new IncidentAttributor(rollouts, scope.directory().catalog().incidents(), corrections);
     retractions.forEach(Runnable::run);
     retractions.clear();
     for (IncidentCandidate incident : scope.incidentCandidates(blame)) {
@@ -120,9 +128,9 @@ public final class DeliveryComputation {
   }
 
   /**
-   * Returns a row for the repository of a service, and for each of its Jira projects. A service
-   * without activity gets no row: it may belong to another scope, from which a correction moved an
-   * incident.
+   * Returns one row that maps a service to its repository, and one for each of its Jira projects. A
+   * service without any activity gets no rows, because it may belong to another scope and appear
+   * here only because a correction moved one of its incidents.
    */
   private Stream<ServiceFact> serviceRows(Service service, ServiceDirectory directory) {
     History history = service.changes().history();

@@ -3,11 +3,11 @@ package dev.hookline.facts;
 import dev.hookline.facts.change.Change;
 import dev.hookline.facts.deployment.Deployment;
 import dev.hookline.facts.deployment.Rollout;
-import dev.hookline.facts.deployment.Rollouts;
+import dev.hookline.facts.deployment.RolloutHistory;
 import dev.hookline.facts.deployment.Service;
-import dev.hookline.facts.failure.Corrections;
+import dev.hookline.facts.failure.CorrectionLookup;
 import dev.hookline.facts.failure.Outcome;
-import dev.hookline.facts.failure.Outcomes;
+import dev.hookline.facts.failure.OutcomeEvaluator;
 import dev.hookline.facts.graph.RepositoryObjects;
 import dev.hookline.facts.incremental.Input;
 import dev.hookline.facts.row.DeploymentFact;
@@ -23,19 +23,21 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Makes the rows of one repository's deployments. */
+/** Builds and publishes the fact rows for the deployments of one repository. */
 final class DeploymentRows {
   private static final Set<String> FINAL_STATES =
       Set.of("failure", "error", "cancelled", "timed_out", "skipped");
 
   /**
-   * All that a deployment's row is made of, apart from people. It is cheap to build and to compare.
+   * Everything needed to build a deployment's row, except for the data about people. It is cheap to
+   * create and compare, so it is used to detect which rows have changed.
    *
-   * @param first the first success of its rollout; null if it is in no rollout
-   * @param changes the changes of its rollout
+   * @param first the first successful deployment of the rollout; null if the deployment is not part
+   *     of a rollout
+   * @param changes the changes that the rollout shipped
    * @param correction the reason of the correction that applies to it, or null
    */
-  private record Judged(
+  private record RowInput(
       String service,
       String serviceTeam,
       Deployment deployment,
@@ -51,11 +53,14 @@ final class DeploymentRows {
     }
   }
 
-  /** The successes, or the other deployments, of a service. They mostly change at their end. */
+  /**
+   * The published rows for either the successful production deployments of a service or all its
+   * other deployments. Updates mostly change the end of the list.
+   */
   private final class Series {
-    final Input<Judged> known = new Input<>(repository.flow());
+    final Input<RowInput> known = new Input<>(repository.flow());
     final Runnable publisher = known.relation().publish(DeploymentRows.this::of, sink::add);
-    final List<Judged> next = new ArrayList<>();
+    final List<RowInput> next = new ArrayList<>();
 
     void publish() {
       known.replaceAll(next);
@@ -65,35 +70,37 @@ final class DeploymentRows {
   }
 
   private final String org;
-  private final Names names;
+  private final OrganisationDirectory names;
   private final RepositoryObjects repository;
   private final FactSink sink;
   private final Map<String, Series> successesByService = new TreeMap<>();
   private final Map<String, Series> othersByService = new TreeMap<>();
 
-  DeploymentRows(String org, Names names, RepositoryObjects repository, FactSink sink) {
+  DeploymentRows(
+      String org, OrganisationDirectory names, RepositoryObjects repository, FactSink sink) {
     this.org = org;
     this.names = names;
     this.repository = repository;
     this.sink = sink;
   }
 
-  /** Publishes the deployments that were added since the last call, and retracts all others. */
+  /** Replaces the published deployments with those passed to {@link #add} since the last call. */
   void publish() {
-    // A deployment that has just succeeded must retract its old row first, to reuse the row's id.
+    // The order matters: when a deployment has just succeeded, its old row must be retracted first
+    // so that the new row can reuse the id.
     othersByService.values().forEach(Series::publish);
     successesByService.values().forEach(Series::publish);
   }
 
-  /** Adds the deployments of a service. */
-  void add(Rollouts rollouts, Outcomes outcomes, Corrections corrections) {
+  /** Queues all deployments of a service for the next call of {@link #publish}. */
+  void add(RolloutHistory rollouts, OutcomeEvaluator outcomes, CorrectionLookup corrections) {
     Service service = rollouts.service();
-    List<Judged> others = nextOf(service, othersByService);
-    List<Judged> successes = nextOf(service, successesByService);
-    for (Rollouts.Success success : rollouts.successes()) {
+    List<RowInput> others = nextOf(service, othersByService);
+    List<RowInput> successes = nextOf(service, successesByService);
+    for (RolloutHistory.Success success : rollouts.successes()) {
       Rollout rollout = success.rollout();
       successes.add(
-          new Judged(
+          new RowInput(
               service.name(),
               service.team(),
               success.deployment(),
@@ -107,7 +114,7 @@ final class DeploymentRows {
       if (!deployment.isLive()) {
         String correction = corrections.reasonFor(service, deployment, /* rollout= */ null);
         others.add(
-            new Judged(
+            new RowInput(
                 service.name(),
                 service.team(),
                 deployment,
@@ -120,19 +127,19 @@ final class DeploymentRows {
     }
   }
 
-  private List<Judged> nextOf(Service service, Map<String, Series> byService) {
+  private List<RowInput> nextOf(Service service, Map<String, Series> byService) {
     return byService.computeIfAbsent(service.name(), unused -> new Series()).next;
   }
 
-  private List<Fact> of(Judged judged) {
-    Deployment deployment = judged.deployment();
-    String key = Service.keyOf(repository.id(), judged.service(), deployment);
-    String whyNot = whyNot(deployment, judged.first());
+  private List<Fact> of(RowInput input) {
+    Deployment deployment = input.deployment();
+    String key = Service.keyOf(repository.id(), input.service(), deployment);
+    String whyNot = whyNot(deployment, input.first());
     return List.of(
         new DeploymentFact(
             org,
             new RepositoryRef(deployment.source(), repository.id(), repository.name()),
-            judged.service(),
+            input.service(),
             deployment.id(),
             new DeploymentFact.Ids(
                 deployment.method(), key, deployment.entityId(), deployment.url()),
@@ -144,11 +151,11 @@ final class DeploymentRows {
             deployment.code().isGuess(),
             deployment.code().isRepositoryGuessed(),
             status(deployment),
-            inRollout(judged),
-            stability(judged.outcome(), judged.first()),
+            inRollout(input),
+            stability(input.outcome(), input.first()),
             whyNot == null,
             whyNot,
-            judged.correction()));
+            input.correction()));
   }
 
   private static DeploymentFact.Status status(Deployment deployment) {
@@ -160,24 +167,25 @@ final class DeploymentRows {
         progress.failures().isEmpty() ? null : Collections.max(progress.failures()));
   }
 
-  private DeploymentFact.InRollout inRollout(Judged judged) {
-    if (judged.first() == null) {
-      return new DeploymentFact.InRollout(null, teamsOf(judged), 0, false);
+  private DeploymentFact.InRollout inRollout(RowInput input) {
+    if (input.first() == null) {
+      return new DeploymentFact.InRollout(null, teamsOf(input), 0, false);
     }
     return new DeploymentFact.InRollout(
-        judged.first().id(), teamsOf(judged), judged.changes().size(), judged.isRollback());
+        input.first().id(), teamsOf(input), input.changes().size(), input.isRollback());
   }
 
   /**
-   * Returns the one team that a deployment counts for, or none. That is the team of its service, or
-   * else the team whose members made most of its changes. The first name wins a tie.
+   * Returns the team that a deployment counts for, as a list with at most one entry. This is the
+   * service's team, or else the team that authored most of the rollout's changes. Ties are broken
+   * alphabetically.
    */
-  private List<String> teamsOf(Judged judged) {
-    if (!judged.serviceTeam().isEmpty()) {
-      return List.of(judged.serviceTeam());
+  private List<String> teamsOf(RowInput input) {
+    if (!input.serviceTeam().isEmpty()) {
+      return List.of(input.serviceTeam());
     }
     Map<String, Integer> changesByTeam = new TreeMap<>();
-    for (Change change : judged.changes()) {
+    for (Change change : input.changes()) {
       Author.of(change, names.people(), /* serviceTeam= */ "")
           .teams()
           .forEach(team -> changesByTeam.merge(team, 1, Integer::sum));

@@ -2,7 +2,7 @@ package dev.hookline.facts;
 
 import dev.hookline.facts.catalog.WorkingHours;
 import dev.hookline.facts.change.Change;
-import dev.hookline.facts.change.Changes;
+import dev.hookline.facts.change.ChangeRegistry;
 import dev.hookline.facts.graph.PullRequestHistory;
 import dev.hookline.facts.graph.RepositoryObjects;
 import dev.hookline.facts.graph.Timeline;
@@ -20,19 +20,23 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Makes the rows of one repository's pull requests. */
+/** Builds the fact rows for the pull requests of one repository. */
 final class PullRequestRows {
   private static final int MAX_SHAS = 250;
 
   private final String org;
-  private final Names names;
-  private final Changes changes;
+  private final OrganisationDirectory names;
+  private final ChangeRegistry changes;
   private final RepositoryRef repository;
   private final ServiceLinks links;
   private final ReviewRows reviews;
 
   PullRequestRows(
-      String org, Names names, Changes changes, ServiceLinks links, ReviewRows reviews) {
+      String org,
+      OrganisationDirectory names,
+      ChangeRegistry changes,
+      ServiceLinks links,
+      ReviewRows reviews) {
     RepositoryObjects objects = changes.history().repository();
     this.org = org;
     this.names = names;
@@ -53,7 +57,8 @@ final class PullRequestRows {
     List<String> services =
         change == null ? links.servicesOf(ownCommits) : links.servicesOf(change);
     Author author = Author.of(latest, names.people(), links.teamOf(services));
-    // The commits of a promotion are those of other changes.
+    // A promotion (such as develop into main) has no commits of its own: they belong to the changes
+    // that it carries.
     List<Commit> commits =
         change != null && change.isPromotion() ? List.of() : withHeadAndMerge(request, ownCommits);
     Instant firstCommitAt = firstCommitAt(request, ownCommits);
@@ -102,7 +107,10 @@ final class PullRequestRows {
     return repository.source() + ":" + repository.repoId() + ":" + request.latest().number();
   }
 
-  /** A commit that the merge itself made does not tell when the work began. */
+  /**
+   * Returns the earliest author date of a pull request's commits, or null if none is known. A
+   * commit created by the merge itself is ignored, because it does not show when the work began.
+   */
   private static @Nullable Instant firstCommitAt(PullRequestHistory request, List<Commit> commits) {
     PullRequest latest = request.latest();
     Instant first = null;

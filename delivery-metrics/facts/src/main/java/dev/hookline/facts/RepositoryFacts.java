@@ -1,14 +1,14 @@
 package dev.hookline.facts;
 
 import dev.hookline.facts.catalog.Catalog;
-import dev.hookline.facts.change.Changes;
+import dev.hookline.facts.change.ChangeRegistry;
 import dev.hookline.facts.change.Revert;
-import dev.hookline.facts.deployment.Rollouts;
+import dev.hookline.facts.deployment.RolloutHistory;
 import dev.hookline.facts.deployment.Service;
-import dev.hookline.facts.failure.Blame;
-import dev.hookline.facts.failure.Corrections;
-import dev.hookline.facts.failure.Hotfixes;
-import dev.hookline.facts.failure.Outcomes;
+import dev.hookline.facts.failure.CorrectionLookup;
+import dev.hookline.facts.failure.HotfixFinder;
+import dev.hookline.facts.failure.IncidentAttributor;
+import dev.hookline.facts.failure.OutcomeEvaluator;
 import dev.hookline.facts.graph.History;
 import dev.hookline.facts.graph.RepositoryObjects;
 import dev.hookline.facts.people.People;
@@ -22,29 +22,33 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/** Keeps the changes, the rollouts and the rows of one repository from update to update. */
+/** Computes the facts of one repository, and keeps its changes and rollouts between updates. */
 final class RepositoryFacts {
-  /** The heap of the link between a change and one service's deployment. */
+  /** The estimated heap size of one link from a change to a service's deployment. */
   private static final long LINK_BYTES = 100;
 
   private final FactSink sink;
-  private final Changes changes;
+  private final ChangeRegistry changes;
   private final Supplier<List<Revert>> reverts;
-  private final Hotfixes hotfixes;
+  private final HotfixFinder hotfixes;
   private final Duration window;
   private final ServiceLinks links;
   private final DeploymentRows deploymentRows;
   private final List<Runnable> publishers;
-  private List<Rollouts> rollouts = List.of();
+  private List<RolloutHistory> rollouts = List.of();
   private long reservedLinks;
 
   RepositoryFacts(
-      String org, Catalog catalog, Names names, RepositoryObjects objects, FactSink sink) {
+      String org,
+      Catalog catalog,
+      OrganisationDirectory names,
+      RepositoryObjects objects,
+      FactSink sink) {
     History history = History.of(objects, push -> isByBot(push, names.people()), catalog);
     this.sink = sink;
-    changes = new Changes(history);
+    changes = new ChangeRegistry(history);
     reverts = Revert.allOf(changes);
-    hotfixes = new Hotfixes(changes, catalog.hotfixes());
+    hotfixes = new HotfixFinder(changes, catalog.hotfixes());
     window = catalog.incidents().window();
     links = new ServiceLinks(changes);
     ReviewRows reviewRows = new ReviewRows(org, names, changes, links);
@@ -57,20 +61,20 @@ final class RepositoryFacts {
             objects.relation(Review.class).publish(reviewRows::of, sink::add));
   }
 
-  Changes changes() {
+  ChangeRegistry changes() {
     return changes;
   }
 
-  /** Returns the rollouts of each of the repository's services. */
-  List<Rollouts> updateRollouts(List<Service> services) {
-    Map<String, Rollouts> previous = new HashMap<>();
+  /** Updates and returns the rollout history of each of the repository's services. */
+  List<RolloutHistory> updateRollouts(List<Service> services) {
+    Map<String, RolloutHistory> previous = new HashMap<>();
     rollouts.forEach(known -> previous.putIfAbsent(known.service().name(), known));
     rollouts = new ArrayList<>();
     for (Service service : services) {
-      Rollouts earlier = previous.remove(service.name());
+      RolloutHistory earlier = previous.remove(service.name());
       int earlierLinks = earlier == null ? 0 : earlier.links().size();
-      Rollouts current = Rollouts.of(service, earlier);
-      // Rollouts that start again leave their earlier links in memory until the update ends.
+      RolloutHistory current = RolloutHistory.of(service, earlier);
+      // If a history was rebuilt from scratch, its old links stay in memory until the update ends.
       int keptLinks = current.equals(earlier) ? earlierLinks : 0;
       reserveLinks(reservedLinks + current.links().size() - keptLinks);
       rollouts.add(current);
@@ -78,13 +82,16 @@ final class RepositoryFacts {
     return rollouts;
   }
 
-  /** Judges the rollouts, publishes the rows that may have changed, and ends the update. */
-  void publish(Blame blame, Corrections corrections, boolean hasManifests) {
-    List<Shipments> shipments = new ArrayList<>();
-    for (Rollouts ofService : rollouts) {
-      Outcomes outcomes =
-          new Outcomes(ofService, reverts.get(), hotfixes, blame, corrections, window);
-      shipments.add(Shipments.of(ofService, outcomes, reverts.get()));
+  /**
+   * Evaluates the outcome of each rollout, publishes the rows that may have changed, and finishes
+   * the dataflow's update.
+   */
+  void publish(IncidentAttributor blame, CorrectionLookup corrections, boolean hasManifests) {
+    List<ServiceChangeStatus> shipments = new ArrayList<>();
+    for (RolloutHistory ofService : rollouts) {
+      OutcomeEvaluator outcomes =
+          new OutcomeEvaluator(ofService, reverts.get(), hotfixes, blame, corrections, window);
+      shipments.add(ServiceChangeStatus.of(ofService, outcomes, reverts.get()));
       deploymentRows.add(ofService, outcomes, corrections);
     }
     deploymentRows.publish();

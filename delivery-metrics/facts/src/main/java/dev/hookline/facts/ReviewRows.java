@@ -1,7 +1,7 @@
 package dev.hookline.facts;
 
 import dev.hookline.facts.change.Change;
-import dev.hookline.facts.change.Changes;
+import dev.hookline.facts.change.ChangeRegistry;
 import dev.hookline.facts.graph.History;
 import dev.hookline.facts.graph.PullRequestHistory;
 import dev.hookline.facts.graph.RepositoryObjects;
@@ -16,16 +16,16 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** Finds the reviews of one repository that count, and makes their rows. */
+/** Selects the reviews of one repository that count for the metrics, and builds their rows. */
 final class ReviewRows {
   private final String org;
-  private final Names names;
-  private final Changes changes;
+  private final OrganisationDirectory names;
+  private final ChangeRegistry changes;
   private final ServiceLinks links;
   private final Index<Long, Review> byNumber;
   private final Index<Long, PullRequestHistory> unmergedByNumber;
 
-  ReviewRows(String org, Names names, Changes changes, ServiceLinks links) {
+  ReviewRows(String org, OrganisationDirectory names, ChangeRegistry changes, ServiceLinks links) {
     History history = changes.history();
     this.org = org;
     this.names = names;
@@ -57,7 +57,7 @@ final class ReviewRows {
         request, times.ready(), byNumber.get(request.latest().number()), names.people());
   }
 
-  /** Returns the row of a review. A comment gets no row. */
+  /** Returns the row of a review; empty for a plain comment or a review that does not count. */
   List<Fact> of(Review review) {
     People people = names.people();
     if (!review.kind().equals("review") || !ReviewTimes.counts(review, people)) {

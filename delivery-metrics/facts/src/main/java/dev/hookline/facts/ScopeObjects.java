@@ -3,7 +3,7 @@ package dev.hookline.facts;
 import dev.hookline.facts.catalog.Correction;
 import dev.hookline.facts.deployment.ServiceDirectory;
 import dev.hookline.facts.failure.AlertIncident;
-import dev.hookline.facts.failure.Blame;
+import dev.hookline.facts.failure.IncidentAttributor;
 import dev.hookline.facts.failure.IncidentCandidate;
 import dev.hookline.facts.failure.Suspects;
 import dev.hookline.facts.graph.CloneObjects;
@@ -30,12 +30,19 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The input of the delivery rules: the repositories of a scope, and the objects routed to it. */
+/**
+ * The input of the delivery rules for one scope: its repositories with their objects, and the
+ * incidents and API reports that were routed to it.
+ */
 public final class ScopeObjects {
   private final SortedMap<String, RepositoryObjects> repositories = new TreeMap<>();
   private final RepositoryObjects withoutRepository = new RepositoryObjects("", 0);
 
-  /** The original and the newest state of each repository that an event has named. */
+  /**
+   * For each known repository key, the key that it counts under (which differs for a clone), its
+   * name, its default branch and whether it is archived. Any change rules out an incremental
+   * update.
+   */
   private final Map<String, List<?>> layout = new HashMap<>();
 
   private final Map<RepositoryKey, RepositoryObjects> byKey = new HashMap<>();
@@ -46,9 +53,10 @@ public final class ScopeObjects {
   /**
    * Creates a scope whose repositories have no objects yet.
    *
-   * @param corrections those of the catalog's corrections that apply
+   * @param corrections the corrections from the catalog that apply
    * @param keys the scope's repositories
-   * @param routed its resolved incidents, reports, issues and their transitions
+   * @param routed the scope's incidents (after {@code MergedIncidents.resolve}), alerts, API
+   *     reports, and issues with their transitions
    */
   public ScopeObjects(
       List<Correction> corrections,
@@ -61,7 +69,8 @@ public final class ScopeObjects {
     keys.forEach(this::addRepository);
     routed.forEach(withoutRepository::add);
     incidents = findIncidentsWithoutAlerts();
-    // A correction can move an incident here. Its row still names the services of its own scope.
+    // A correction can move an incident here from another scope. The incident's row still lists its
+    // original services, so their repositories are added too.
     Stream<Suspects> ofAlerts =
         withoutRepository
             .all(ServiceAlert.class)
@@ -87,10 +96,11 @@ public final class ScopeObjects {
   }
 
   /**
-   * Returns whether a newer scope has the same repositories, and the objects are of their
-   * providers.
+   * Returns whether an incremental update is possible. The newer scope must have the same catalog,
+   * corrections and repositories, and the changed objects must belong to those repositories and not
+   * come from an imported clone.
    */
-  boolean canFollow(ScopeObjects newer, List<ModelObject> objects) {
+  boolean canUpdateTo(ScopeObjects newer, List<ModelObject> objects) {
     return directory.catalog().equals(newer.directory.catalog())
         && corrections.equals(newer.corrections)
         && layout.equals(newer.layout)
@@ -100,7 +110,10 @@ public final class ScopeObjects {
                 key -> layout.containsKey(key.text()) && !key.source().equals(CloneObjects.SOURCE));
   }
 
-  /** Adds a repository that an event has named. A Jira project has no code and no services. */
+  /**
+   * Adds a repository to the scope, if it is known. Jira projects are skipped, because they have no
+   * code and no services.
+   */
   private void addRepository(String key) {
     String original = directory.repositoryNames().originalOf(key);
     Repository newest = directory.repositoryNames().withKey(original);
@@ -123,7 +136,10 @@ public final class ScopeObjects {
     return corrections;
   }
 
-  /** Returns the objects by the key of their repository, with an empty unknown repository. */
+  /**
+   * Returns the objects of each repository by repository key. The map includes an empty placeholder
+   * under {@link ServiceDirectory#UNKNOWN}.
+   */
   SortedMap<String, RepositoryObjects> repositories() {
     return repositories;
   }
@@ -137,7 +153,7 @@ public final class ScopeObjects {
   }
 
   /** Returns the incidents of all sources, oldest first. */
-  List<IncidentCandidate> incidentCandidates(Blame blame) {
+  List<IncidentCandidate> incidentCandidates(IncidentAttributor blame) {
     List<IncidentCandidate> candidates = new ArrayList<>(incidents);
     AlertIncident.group(
             withoutRepository.all(ServiceAlert.class).toList(), directory, blame::nextRollout)

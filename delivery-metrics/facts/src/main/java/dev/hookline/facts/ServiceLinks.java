@@ -1,7 +1,7 @@
 package dev.hookline.facts;
 
 import dev.hookline.facts.change.Change;
-import dev.hookline.facts.change.Changes;
+import dev.hookline.facts.change.ChangeRegistry;
 import dev.hookline.facts.change.Revert;
 import dev.hookline.facts.deployment.DeploymentLink;
 import dev.hookline.facts.deployment.Service;
@@ -22,34 +22,42 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells which services a change of one repository belongs to, when they deployed it, and where it
- * is now. A rule that asks about a change runs again if an update changes the answer.
+ * Looks up which services a change belongs to, when they deployed it, and where it is live. There
+ * is one instance per repository. Lookups are recorded in the dataflow, so the calling rule is
+ * rerun when an update changes the result.
  */
 final class ServiceLinks {
 
   /**
-   * How a change reached production.
+   * The first production deployment of a change, and whether the change counts for the lead time.
    *
    * @param whyNot why the lead time leaves the change out; null if it counts the change
    */
   record Shipment(FirstDeployment deployment, @Nullable String whyNot) {}
 
-  /** The key of what all changes depend on. Each other key is the index of a change. */
+  /**
+   * The dataflow key for the list of services, on which every lookup depends. All other keys are
+   * change indexes.
+   */
   private static final String SERVICES = "services";
 
-  private final Changes changes;
+  private final ChangeRegistry changes;
   private final Dataflow.Keys keys;
-  private List<Shipments> services = List.of();
+  private List<ServiceChangeStatus> services = List.of();
   private Map<Change, Change> mergedReverts = Map.of();
   private boolean hasManifests;
 
-  ServiceLinks(Changes changes) {
+  ServiceLinks(ChangeRegistry changes) {
     this.changes = changes;
     this.keys = changes.history().flow().newKeys();
   }
 
-  /** Takes the state of an update, with the repository's reverts oldest first. */
-  void update(List<Shipments> newServices, List<Revert> reverts, boolean hasManifestsNow) {
+  /**
+   * Stores the new status of each service, and invalidates the lookups whose results have changed.
+   * The reverts must be sorted oldest first.
+   */
+  void update(
+      List<ServiceChangeStatus> newServices, List<Revert> reverts, boolean hasManifestsNow) {
     BitSet differences = new BitSet();
     if (hasManifests != hasManifestsNow || !outlines(services).equals(outlines(newServices))) {
       keys.change(SERVICES);
@@ -68,16 +76,23 @@ final class ServiceLinks {
     hasManifests = hasManifestsNow;
   }
 
-  /** Returns the first deployment by any service. It ends the organisation's lead time. */
+  /**
+   * Returns the first deployment of a change by any service, which is where the organisation-wide
+   * lead time ends.
+   */
   Shipment first(Change change, boolean isByBot) {
     return by(null, change, isByBot);
   }
 
-  /** Returns the first deployment by one of the change's services, or by any if it is null. */
+  /**
+   * Returns the first deployment of a change by the given service, or by any service if {@code
+   * service} is null.
+   */
   Shipment by(@Nullable String service, Change change, boolean isByBot) {
-    // Groups of services that nothing tells apart all have the name of the repository.
+    // Several entries can match, because each group of services that are deployed together is named
+    // after the repository.
     DeploymentLink first = null;
-    for (Shipments shipments : covering(change)) {
+    for (ServiceChangeStatus shipments : covering(change)) {
       DeploymentLink link = shipments.linkOf(change);
       if (link != null && (service == null || service.equals(link.service()))) {
         first = first == null || link.at().isBefore(first.at()) ? link : first;
@@ -87,9 +102,9 @@ final class ServiceLinks {
   }
 
   /**
-   * Returns whether a change is live, not yet deployed, or taken back.
+   * Returns whether a change is live, not yet deployed, or reverted.
    *
-   * @param keyOf returns the {@code change_key} of the change that reverts it
+   * @param keyOf returns the {@code change_key} of a change; applied to the reverting change
    */
   ChangeFact.Liveness liveness(Change change, Function<Change, String> keyOf) {
     SortedSet<String> deploymentKeys = new TreeSet<>();
@@ -98,7 +113,7 @@ final class ServiceLinks {
     Change revert = mergedReverts.get(change);
     boolean failed = false;
     boolean isGuess = false;
-    for (Shipments shipments : covering(change)) {
+    for (ServiceChangeStatus shipments : covering(change)) {
       DeploymentLink link = shipments.linkOf(change);
       if (link != null) {
         deploymentKeys.add(link.key());
@@ -153,7 +168,7 @@ final class ServiceLinks {
     keys.read(SERVICES);
     return Service.commonTeam(
         services.stream()
-            .map(Shipments::service)
+            .map(ServiceChangeStatus::service)
             .filter(service -> serviceNames.contains(service.name()))
             .map(Service::team));
   }
@@ -161,7 +176,7 @@ final class ServiceLinks {
   private List<String> servicesWhere(Predicate<Service> covers) {
     keys.read(SERVICES);
     SortedSet<String> names = new TreeSet<>();
-    for (Shipments shipments : services) {
+    for (ServiceChangeStatus shipments : services) {
       if (covers.test(shipments.service())) {
         names.add(shipments.service().name());
       }
@@ -169,11 +184,11 @@ final class ServiceLinks {
     return List.copyOf(names);
   }
 
-  private List<Shipments> covering(Change change) {
+  private List<ServiceChangeStatus> covering(Change change) {
     keys.read(SERVICES);
     keys.read(change.index());
-    List<Shipments> covering = new ArrayList<>();
-    for (Shipments shipments : services) {
+    List<ServiceChangeStatus> covering = new ArrayList<>();
+    for (ServiceChangeStatus shipments : services) {
       if (shipments.service().covers(change)) {
         covering.add(shipments);
       }
@@ -185,7 +200,7 @@ final class ServiceLinks {
     return changes.history().repository().isArchived();
   }
 
-  private static List<List<Object>> outlines(List<Shipments> services) {
+  private static List<List<Object>> outlines(List<ServiceChangeStatus> services) {
     return services.stream().map(shipments -> shipments.service().outline()).toList();
   }
 

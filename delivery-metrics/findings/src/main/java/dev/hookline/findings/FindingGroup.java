@@ -1,6 +1,6 @@
 package dev.hookline.findings;
 
-import dev.hookline.findings.ShiftFindings.Tested;
+import dev.hookline.findings.ShiftFindings.TestedMetric;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -9,15 +9,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The findings that have one cause. delivery-metrics/docs/findings.md has the rules. */
+/**
+ * A main finding together with the findings that are its effects, such as a service's stall and the
+ * resulting drop in its team's deployments. delivery-metrics/docs/findings.md has the rules.
+ */
 record FindingGroup(Finding main, List<Finding> effects) {
 
   private static final int MAX_DAYS_TO_PART = 21;
   private static final int MAX_DAYS_TO_SERVICE = 28;
 
-  /** The wait for a deployment has no series of its own. It grows when deployments get rarer. */
+  /**
+   * The metric whose shift explains a change in each stage of the lead time. The wait for a
+   * deployment is not tested itself, but it grows when deployments get rarer.
+   */
   private static final Map<String, String> METRIC_OF_STAGE =
-      Map.of("pickup", Tested.FIRST_REVIEW.metric, "deploy", Tested.DEPLOYMENTS.metric);
+      Map.of("pickup", TestedMetric.FIRST_REVIEW.metric, "deploy", TestedMetric.DEPLOYMENTS.metric);
 
   /** Returns the groups, the most important first. Each finding is in exactly one group. */
   static List<FindingGroup> of(List<Finding> findings) {
@@ -33,7 +39,10 @@ record FindingGroup(Finding main, List<Finding> effects) {
         .toList();
   }
 
-  /** Each step leads to a service, or within a subject to its lead time or stall. So it ends. */
+  /**
+   * Follows the causes of a finding to the main finding of its group. The recursion ends because
+   * each step leads either to a service, or to the lead time or stall of the same subject.
+   */
   private static Finding mainOf(Finding finding, List<Finding> all) {
     Optional<Finding> whole = all.stream().filter(other -> includes(other, finding)).findFirst();
     Optional<Finding> part = all.stream().filter(other -> includes(finding, other)).findFirst();
@@ -54,7 +63,10 @@ record FindingGroup(Finding main, List<Finding> effects) {
         .min(Comparator.comparing(cause -> daysBetween(cause, shift)));
   }
 
-  /** A stall includes a fall of the deployments, and a lead time includes its part. */
+  /**
+   * Returns whether {@code part} is a shift of the same subject that {@code whole} already covers.
+   * A stall covers a drop in deployments, and a lead time shift covers a shift of its main stage.
+   */
   private static boolean includes(Finding whole, Finding part) {
     if (!part.kind().equals("shift")
         || !whole.subject().equals(part.subject())
@@ -68,12 +80,18 @@ record FindingGroup(Finding main, List<Finding> effects) {
         && daysBetween(whole, part) <= MAX_DAYS_TO_PART;
   }
 
-  /** Rounds down, because a week has an hour more when the clocks go back. */
+  /**
+   * Returns the whole days between the starts of two findings. It rounds down, because a week has
+   * an extra hour when the clocks go back.
+   */
   private static long daysBetween(Finding first, Finding second) {
     return Duration.between(first.since(), second.since()).abs().toDays();
   }
 
-  /** Returns the lines beneath the main finding. Its own part has none: its detail names that. */
+  /**
+   * Returns the lines shown below the main finding, such as "Also slower: team web". A shift of the
+   * finding's own lead time stage gets no line, because its detail text already names the stage.
+   */
   List<String> effectLines() {
     return effects.stream()
         .filter(effect -> main.kind().equals("stall") || !includes(main, effect))

@@ -14,16 +14,21 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Computes findings from the facts, and stores them for {@code v_findings}. A computation is one
- * row, and the newest wins. So it may be killed or repeated, and several may run at once. Every
- * method throws a {@link dev.hookline.clients.clickhouse.ClickHouseException} if a query fails.
- *
- * @param clickhouse the writer's client
+ * Computes findings from the facts, and stores them for {@code v_findings}. Each computation
+ * inserts a single row that replaces the older ones, so it is safe to kill, repeat or run
+ * concurrently. Every method throws a {@link dev.hookline.clients.clickhouse.ClickHouseException}
+ * if a query fails.
  */
-public record FindingStore(ClickHouseClient clickhouse) {
-
+public final class FindingStore {
   private static final Sql TIMEZONE =
       Sql.of("SELECT timezone FROM internal_timezones WHERE org = {org:String}");
+
+  private final ClickHouseClient clickhouse;
+
+  /** Creates a store. The client must be that of ClickHouse's writer user. */
+  public FindingStore(ClickHouseClient clickhouse) {
+    this.clickhouse = clickhouse;
+  }
 
   /**
    * Replaces the findings of one organisation.
@@ -34,7 +39,10 @@ public record FindingStore(ClickHouseClient clickhouse) {
     update(org, now, /* pastEvents= */ 0);
   }
 
-  /** Also stores how many past events the facts include, as {@link FindingScheduler} counts. */
+  /**
+   * Replaces the findings, and stores the number of past events that {@link FindingScheduler}
+   * counted.
+   */
   void update(String org, Instant now, long pastEvents) {
     String zone = clickhouse.strings(TIMEZONE.bind("org", org)).stream().findAny().orElse("UTC");
     Weeks weeks = new Weeks(org, now, ZoneId.of(zone));
@@ -60,7 +68,10 @@ public record FindingStore(ClickHouseClient clickhouse) {
     clickhouse.insert("findings", "JSONEachRow", row.toString().getBytes(StandardCharsets.UTF_8));
   }
 
-  /** A computation from a wrong clock would win against all others until its time has passed. */
+  /**
+   * Deletes findings with a time in the future. They come from a wrong clock, and would hide all
+   * newer computations until that time has passed.
+   */
   private void removeFutureRows(Instant now) {
     String isFuture =
         "computed_at > greatest(fromUnixTimestamp64Milli(%d), now64(3))"
@@ -68,7 +79,7 @@ public record FindingStore(ClickHouseClient clickhouse) {
     Replicas.deleteByHash(clickhouse, "findings", "", isFuture, "");
   }
 
-  /** Stores each main finding, followed by its effects. The three arrays have the same indexes. */
+  /** Adds each main finding to the row, followed by its effects. The three arrays are parallel. */
   private static void putFindings(ObjectNode row, List<FindingGroup> groups) {
     ArrayNode findings = row.putArray("findings");
     ArrayNode mainPositions = row.putArray("main_positions");

@@ -10,11 +10,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/** Tests four series of each subject, and puts the shifts into words. It is a pure function. */
+/** Tests four metrics of each subject for shifts, and turns the significant ones into findings. */
 final class ShiftFindings {
 
-  /** The metrics that are tested, each with the name of its explanation and its sentence. */
-  enum Tested {
+  /**
+   * The metrics that are tested, each with its name in {@code hookline explain} and a text
+   * template.
+   */
+  enum TestedMetric {
     LEAD_TIME(Measure.LEAD_TIME, "lead-time", "changes of %s take %s to go live"),
     FAILURES(Measure.FAILED, "change-failure-rate", "deployments of %s fail at a rate of %s"),
     FIRST_REVIEW(
@@ -27,17 +30,17 @@ final class ShiftFindings {
     final String metric;
     final String sentence;
 
-    Tested(Measure measure, String metric, String sentence) {
+    TestedMetric(Measure measure, String metric, String sentence) {
       this.measure = measure;
       this.metric = metric;
       this.sentence = sentence;
     }
   }
 
-  /** A row of {@code internal_series}. */
+  /** The outcome of testing one metric of one subject, as shown in {@code internal_series}. */
   record Verdict(Subject subject, String metric, String verdict) {}
 
-  /** The parts of the lead time. */
+  /** The stages of the lead time, with their names in a sentence. */
   private static final Map<Measure, String> STAGES =
       Map.of(
           Measure.CODING, "The time for coding",
@@ -45,7 +48,7 @@ final class ShiftFindings {
           Measure.REVIEW, "The time from the first review to the merge",
           Measure.DEPLOY, "The wait for the deployment");
 
-  private record Key(Subject subject, Tested tested) {}
+  private record Key(Subject subject, TestedMetric tested) {}
 
   private static final int RECENT_WEEKS = 4;
   private static final int MIN_RECENT_ITEMS = 3;
@@ -59,13 +62,13 @@ final class ShiftFindings {
     this.weeks = weeks;
     Map<Key, Series> allSeries = new LinkedHashMap<>();
     for (SubjectHistory history : histories) {
-      for (Tested tested : Tested.values()) {
+      for (TestedMetric tested : TestedMetric.values()) {
         allSeries.put(new Key(history.subject(), tested), history.series(tested.measure));
       }
     }
     ShiftDetector.Result<Key> result = ShiftDetector.detect(allSeries);
     for (SubjectHistory history : histories) {
-      for (Tested tested : Tested.values()) {
+      for (TestedMetric tested : TestedMetric.values()) {
         Key key = new Key(history.subject(), tested);
         Optional<Shift> shift = result.shift(key);
         boolean canTell =
@@ -81,13 +84,14 @@ final class ShiftFindings {
     }
   }
 
-  private Finding finding(SubjectHistory history, Tested tested, Shift shift) {
-    Optional<Measure> stage = tested == Tested.LEAD_TIME ? stage(history, shift) : Optional.empty();
+  private Finding finding(SubjectHistory history, TestedMetric tested, Shift shift) {
+    Optional<Measure> stage =
+        tested == TestedMetric.LEAD_TIME ? stage(history, shift) : Optional.empty();
     List<String> details = new ArrayList<>();
     stage.ifPresent(
         part ->
             details.add(STAGES.get(part) + (shift.hasGrown() ? " grew most." : " shrank most.")));
-    Coincidences.describe(history, shift).ifPresent(details::add);
+    CoincidenceFinder.describe(history, shift).ifPresent(details::add);
     describeReturn(shift).ifPresent(details::add);
     String text =
         "Since the week of %s, %s."
@@ -98,7 +102,7 @@ final class ShiftFindings {
         "shift",
         history.subject(),
         tested.metric,
-        shift.hasGrown() != (tested == Tested.DEPLOYMENTS),
+        shift.hasGrown() != (tested == TestedMetric.DEPLOYMENTS),
         weeks.start(shift.week()),
         new Finding.Values(tested.measure.unit, shift.previous(), shift.current(), shift.pValue()),
         new Finding.Sentences(
@@ -112,7 +116,10 @@ final class ShiftFindings {
                 .toList()));
   }
 
-  /** Returns the part whose median moved most, if it accounts for a quarter of the shift. */
+  /**
+   * Returns the lead time stage whose median moved most, if it explains at least a quarter of the
+   * shift.
+   */
   private static Optional<Measure> stage(SubjectHistory history, Shift shift) {
     Map<Measure, Double> shares = new EnumMap<>(Measure.class);
     for (Measure stage : STAGES.keySet()) {
@@ -125,7 +132,10 @@ final class ShiftFindings {
         .max(Comparator.comparing(shares::get));
   }
 
-  /** The test finds one shift. If it or its data has ended, the sentence must not hide that. */
+  /**
+   * Returns a caveat if the last weeks have no data, or are back near the old value. The test finds
+   * only one change point per series, so it would not notice either case.
+   */
   private Optional<String> describeReturn(Shift shift) {
     Measure measure = shift.series().measure();
     int from = Series.WEEKS - RECENT_WEEKS;

@@ -1,4 +1,5 @@
--- The jobs that were flaky or starved since `recent`: at most ten of each kind, by the time that they cost.
+-- The CI jobs that were flaky or starved of runners since `recent`. At most ten of each kind are listed, sorted by the
+-- time that they wasted.
 WITH
     intDiv(toDate(assumeNotNull(finished_at), {tz:String}) - toDate({from:DateTime64(3, 'UTC')}, {tz:String}), 7) AS week,
     finished_at >= {recent:DateTime64(3, 'UTC')} AS is_recent

@@ -1,6 +1,7 @@
--- The items of each measure, subject and week. The names of the measures are those of Measure.
+-- The observed values (items) of each measure, by subject and week. The measures are named as in the Measure enum.
 --
--- Failures are known only since the first incident, if there is one: a newly connected pager is no shift.
+-- If the organisation has incidents, failures are counted only from the first one on, so that connecting a paging tool
+-- does not look like a shift.
 WITH (SELECT minOrNull(opened_at) FROM v_incidents WHERE org = {org:String}) AS first_incident
 SELECT
     subject.1 AS subject_kind,
@@ -43,7 +44,7 @@ FROM
     FROM v_reviews WHERE org = {org:String} AND submitted_at >= {from:DateTime64(3, 'UTC')}
     GROUP BY source, repo_id, number, person
     UNION ALL
-    -- A monorepo's runs count for each of its services, so a week has only one item.
+    -- A monorepo's runs count for each of its services, so they are reduced to one median per week first.
     SELECT runs.at, repositories.services, [], false, runs.measures
     FROM
     (

@@ -1,5 +1,6 @@
--- The weeks without any event about code or deployments, as between an import and the first webhook.
--- One event of a clone holds many commits. A clone knows each week from its first commit to its last commit or release.
+-- The weeks without any event about code or deployments, such as those between an import and the first webhook. An
+-- imported clone has few events with many commits each, so it covers every week from its first commit to its last
+-- commit or release.
 SELECT number AS week FROM numbers({weeks:UInt8})
 WHERE week NOT IN
 (

@@ -1,6 +1,7 @@
--- Each service with changes that wait: the components of Stall.
--- Nothing is known about the time after a provider's last event, or after a clone's last commit.
--- A service whose waiting changes were all merged before `from` is retired.
+-- Each service with merged changes that are not deployed yet. The columns are the components of the Stall record.
+--
+-- known_until ends at the provider's last event, or at a clone's last commit, because later deployments would be
+-- unknown. A service whose waiting changes were all merged before `from` counts as retired, and is left out.
 SELECT
     service,
     arraySort(arrayFilter(at -> at >= arrayMax(times) - 26 * 7 * 86400, times)) AS deployments,

@@ -2,13 +2,16 @@ package dev.hookline.findings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hookline.findings.ShiftFindings.Tested;
+import dev.hookline.findings.ShiftFindings.TestedMetric;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** The clocks go back between the weeks 16 and 17, so some limits are an hour longer. */
+/**
+ * Tests the grouping of findings. The clocks go back between weeks 16 and 17, so some distances are
+ * an hour longer than whole weeks.
+ */
 class FindingGroupTest {
 
   private static final Subject PAYMENTS = service("payments", "finance");
@@ -21,13 +24,14 @@ class FindingGroupTest {
 
   @Test
   void oneCauseIsOneGroupThatNamesEachSubjectOnce() {
-    // The team's reviews are five weeks from the lead time, and two from the service's reviews.
+    // The team's review shift is five weeks from the lead time shift, but only two from the
+    // service's review shift.
     List<FindingGroup> groups =
         groups(
             SLOWER,
-            worse(PAYMENTS, Tested.FIRST_REVIEW, 19),
+            worse(PAYMENTS, TestedMetric.FIRST_REVIEW, 19),
             leadTime(FINANCE, 17, ""),
-            worse(FINANCE, Tested.FIRST_REVIEW, 21),
+            worse(FINANCE, TestedMetric.FIRST_REVIEW, 21),
             leadTime(ACME, 15, ""));
 
     assertThat(groups).extracting(FindingGroup::main).containsExactly(SLOWER);
@@ -38,12 +42,14 @@ class FindingGroupTest {
 
   @Test
   void aPartJoinsTheLeadTimeWithinThreeWeeksIfItMovedMost() {
-    assertThat(groups(SLOWER, worse(PAYMENTS, Tested.FIRST_REVIEW, 13))).hasSize(1);
-    assertThat(groups(SLOWER, worse(PAYMENTS, Tested.FIRST_REVIEW, 12))).hasSize(2);
-    assertThat(groups(SLOWER, worse(PAYMENTS, Tested.FIRST_REVIEW, 20))).hasSize(2);
-    assertThat(groups(SLOWER, better(PAYMENTS, Tested.FIRST_REVIEW, 16))).hasSize(2);
-    assertThat(groups(SLOWER, worse(LEDGER, Tested.FIRST_REVIEW, 16))).hasSize(2);
-    assertThat(groups(leadTime(PAYMENTS, 16, "deploy"), worse(PAYMENTS, Tested.FIRST_REVIEW, 16)))
+    assertThat(groups(SLOWER, worse(PAYMENTS, TestedMetric.FIRST_REVIEW, 13))).hasSize(1);
+    assertThat(groups(SLOWER, worse(PAYMENTS, TestedMetric.FIRST_REVIEW, 12))).hasSize(2);
+    assertThat(groups(SLOWER, worse(PAYMENTS, TestedMetric.FIRST_REVIEW, 20))).hasSize(2);
+    assertThat(groups(SLOWER, better(PAYMENTS, TestedMetric.FIRST_REVIEW, 16))).hasSize(2);
+    assertThat(groups(SLOWER, worse(LEDGER, TestedMetric.FIRST_REVIEW, 16))).hasSize(2);
+    assertThat(
+            groups(
+                leadTime(PAYMENTS, 16, "deploy"), worse(PAYMENTS, TestedMetric.FIRST_REVIEW, 16)))
         .hasSize(2);
   }
 
@@ -54,14 +60,15 @@ class FindingGroupTest {
     assertThat(groups(SLOWER, leadTime(FINANCE, 11, ""))).hasSize(2);
     assertThat(groups(SLOWER, leadTime(FINANCE, 21, ""))).hasSize(2);
     assertThat(groups(SLOWER, leadTime(team("audit"), 16, ""))).hasSize(2);
-    assertThat(groups(SLOWER, better(FINANCE, Tested.LEAD_TIME, 16))).hasSize(2);
-    assertThat(groups(SLOWER, worse(FINANCE, Tested.FAILURES, 16))).hasSize(2);
+    assertThat(groups(SLOWER, better(FINANCE, TestedMetric.LEAD_TIME, 16))).hasSize(2);
+    assertThat(groups(SLOWER, worse(FINANCE, TestedMetric.FAILURES, 16))).hasSize(2);
   }
 
   @Test
   void aLineSaysWhatChangedInWhichDirection() {
     List<String> lines = new ArrayList<>();
-    for (Tested tested : List.of(Tested.LEAD_TIME, Tested.FAILURES, Tested.DEPLOYMENTS)) {
+    for (TestedMetric tested :
+        List.of(TestedMetric.LEAD_TIME, TestedMetric.FAILURES, TestedMetric.DEPLOYMENTS)) {
       lines.addAll(lines(worse(PAYMENTS, tested, 16), worse(FINANCE, tested, 16)));
       lines.addAll(lines(better(PAYMENTS, tested, 16), better(FINANCE, tested, 16)));
     }
@@ -90,9 +97,9 @@ class FindingGroupTest {
 
   @Test
   void aTeamsLeadTimeFollowsItsPartToTheService() {
-    Finding reviews = worse(PAYMENTS, Tested.FIRST_REVIEW, 16);
+    Finding reviews = worse(PAYMENTS, TestedMetric.FIRST_REVIEW, 16);
     Finding teamLeadTime = leadTime(FINANCE, 17, "pickup");
-    Finding teamReviews = worse(FINANCE, Tested.FIRST_REVIEW, 17);
+    Finding teamReviews = worse(FINANCE, TestedMetric.FIRST_REVIEW, 17);
 
     assertThat(groups(teamLeadTime, teamReviews))
         .containsExactly(new FindingGroup(teamLeadTime, List.of(teamReviews)));
@@ -104,8 +111,8 @@ class FindingGroupTest {
   void rarerDeploymentsJoinALeadTimeWhoseWaitForTheDeploymentGrew() {
     Finding slower = leadTime(PAYMENTS, 16, "deploy");
 
-    assertThat(groups(slower, worse(PAYMENTS, Tested.DEPLOYMENTS, 17))).hasSize(1);
-    assertThat(groups(SLOWER, worse(PAYMENTS, Tested.DEPLOYMENTS, 17))).hasSize(2);
+    assertThat(groups(slower, worse(PAYMENTS, TestedMetric.DEPLOYMENTS, 17))).hasSize(1);
+    assertThat(groups(SLOWER, worse(PAYMENTS, TestedMetric.DEPLOYMENTS, 17))).hasSize(2);
     assertThat(groups(slower, stall(PAYMENTS, 17))).hasSize(2);
   }
 
@@ -115,20 +122,20 @@ class FindingGroupTest {
 
     assertThat(
             lines(
-                worse(PAYMENTS, Tested.DEPLOYMENTS, 15),
-                worse(FINANCE, Tested.DEPLOYMENTS, 15),
+                worse(PAYMENTS, TestedMetric.DEPLOYMENTS, 15),
+                worse(FINANCE, TestedMetric.DEPLOYMENTS, 15),
                 stall))
         .containsExactly("Also fewer deployments", "Also fewer deployments: team finance");
-    assertThat(lines(worse(ACME, Tested.DEPLOYMENTS, 22), stall))
+    assertThat(lines(worse(ACME, TestedMetric.DEPLOYMENTS, 22), stall))
         .containsExactly("Also fewer deployments: the whole organisation");
-    assertThat(groups(worse(FINANCE, Tested.DEPLOYMENTS, 17), stall)).hasSize(2);
-    assertThat(groups(better(PAYMENTS, Tested.DEPLOYMENTS, 22), stall)).hasSize(2);
+    assertThat(groups(worse(FINANCE, TestedMetric.DEPLOYMENTS, 17), stall)).hasSize(2);
+    assertThat(groups(better(PAYMENTS, TestedMetric.DEPLOYMENTS, 22), stall)).hasSize(2);
     assertThat(groups(SLOWER, stall)).hasSize(2);
   }
 
   @Test
   void servicesComeFirstAndImprovementsLast() {
-    Finding improvement = better(LEDGER, Tested.FAILURES, 5);
+    Finding improvement = better(LEDGER, TestedMetric.FAILURES, 5);
     Finding team = leadTime(FINANCE, 5, "");
     Finding stall = stall(LEDGER, 22);
 
@@ -143,8 +150,8 @@ class FindingGroupTest {
     for (int trial = 0; trial < 500; trial++) {
       List<Finding> all = new ArrayList<>(List.of(stall(LEDGER, 12 + random.nextInt(8))));
       for (Subject subject : List.of(ACME, PAYMENTS, LEDGER, FINANCE, team("audit"))) {
-        for (Tested tested : Tested.values()) {
-          String stage = tested == Tested.LEAD_TIME ? "pickup" : "";
+        for (TestedMetric tested : TestedMetric.values()) {
+          String stage = tested == TestedMetric.LEAD_TIME ? "pickup" : "";
           all.add(shift(subject, tested, 12 + random.nextInt(8), random.nextInt(4) > 0, stage));
         }
       }
@@ -179,19 +186,19 @@ class FindingGroupTest {
   }
 
   private static Finding leadTime(Subject subject, int week, String stage) {
-    return shift(subject, Tested.LEAD_TIME, week, /* isWorse= */ true, stage);
+    return shift(subject, TestedMetric.LEAD_TIME, week, /* isWorse= */ true, stage);
   }
 
-  private static Finding worse(Subject subject, Tested tested, int week) {
+  private static Finding worse(Subject subject, TestedMetric tested, int week) {
     return shift(subject, tested, week, /* isWorse= */ true, "");
   }
 
-  private static Finding better(Subject subject, Tested tested, int week) {
+  private static Finding better(Subject subject, TestedMetric tested, int week) {
     return shift(subject, tested, week, /* isWorse= */ false, "");
   }
 
   private static Finding shift(
-      Subject subject, Tested tested, int week, boolean isWorse, String stage) {
+      Subject subject, TestedMetric tested, int week, boolean isWorse, String stage) {
     return new Finding(
         "shift",
         subject,
@@ -207,7 +214,7 @@ class FindingGroupTest {
     return new Finding(
         "stall",
         service,
-        Tested.DEPLOYMENTS.metric,
+        TestedMetric.DEPLOYMENTS.metric,
         /* isWorse= */ true,
         Histories.WEEKS.start(week),
         new Finding.Values(Measure.Unit.SECONDS, 1.0, 6, null),

@@ -19,24 +19,38 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Records which steps have finished, and what they skipped. The file only saves requests. It is
- * ignored if events were lost or the catalog has changed.
+ * A file that records which steps of an import have finished, and what they skipped. It only saves
+ * API requests, so it is safe to lose. It is ignored if the catalog has changed, or if ClickHouse
+ * has fewer events than when it was written.
  */
-record ImportJournal(Path file, Catalog catalog) {
+final class ImportJournal {
   private static final ObjectMapper JSON = new ObjectMapper();
 
   /**
-   * What the journal records.
+   * The content of a journal.
    *
-   * @param steps until when each finished step has imported, by its key
-   * @param skipped what these steps could not read
+   * @param steps the time up to which each finished step has imported, by the step's key
+   * @param skipped what the finished steps could not read
    */
   record Entries(Map<String, Instant> steps, List<String> skipped) {}
 
+  private final Path file;
+  private final Catalog catalog;
+
+  ImportJournal(Path file, Catalog catalog) {
+    this.file = file;
+    this.catalog = catalog;
+  }
+
+  Catalog catalog() {
+    return catalog;
+  }
+
   /**
-   * Returns the entries, which the caller may change.
+   * Returns the entries as mutable collections, which are empty if the file is missing, corrupt or
+   * outdated.
    *
-   * @param storedKeys how many keys of events ClickHouse has now
+   * @param storedKeys the number of event keys that ClickHouse has now
    */
   Entries read(long storedKeys) throws IOException {
     Entries entries = new Entries(new HashMap<>(), new ArrayList<>());

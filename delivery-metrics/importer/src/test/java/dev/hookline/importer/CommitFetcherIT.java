@@ -14,7 +14,7 @@ import dev.hookline.importer.gitea.GiteaApi;
 import dev.hookline.reconciler.api.ApiConfig;
 import dev.hookline.reconciler.fake.FakeApiServer;
 import dev.hookline.schema.MigratedDatabase;
-import dev.hookline.testsupport.proxy.RowCountingProxy;
+import dev.hookline.testsupport.proxy.ClickHouseProxy;
 import io.javalin.http.Context;
 import java.io.IOException;
 import java.time.Duration;
@@ -24,7 +24,10 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** From Gitea's truncated pushes to the facts. The history is linear, and a hash is a number. */
+/**
+ * Tests the path from Gitea's truncated pushes to the facts. The history is linear, and commits are
+ * numbered instead of hashed.
+ */
 class CommitFetcherIT extends SmallOrganisation {
   private static final ObjectNode REPOSITORY =
       object("id", 1, "full_name", "team/shop", "default_branch", "main");
@@ -109,7 +112,7 @@ class CommitFetcherIT extends SmallOrganisation {
       tables.writer.execute(Sql.of(history.formatted(table)).bind("org", org));
     }
     api.fault = this::answer;
-    try (RowCountingProxy proxy = new RowCountingProxy(STACK.clickHouse().httpUrl())) {
+    try (ClickHouseProxy proxy = new ClickHouseProxy(STACK.clickHouse().httpUrl())) {
       CommitFetcher fetcher =
           fetcher(MigratedDatabase.writerAt(proxy.address(), STACK.clickHouse()));
       fetcher.run();

@@ -2,6 +2,7 @@ package dev.hookline.bench;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.hookline.cli.send.GitHubExample;
 import dev.hookline.config.Settings;
 import dev.hookline.contract.ContentHash;
 import dev.hookline.contract.ContentType;
@@ -11,7 +12,7 @@ import dev.hookline.contract.WebhookRecord;
 import dev.hookline.gateway.GatewayConfig;
 import dev.hookline.gateway.publish.KafkaEventPublisher;
 import dev.hookline.gateway.publish.PublishTimeouts;
-import dev.hookline.simulator.traffic.GitHubExample;
+import dev.hookline.simulator.traffic.GitHubExampleReader;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -31,19 +32,22 @@ import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
-/** Deliveries with GitHub's published example bodies, moved to yesterday. Each is a new event. */
+/**
+ * Creates benchmark deliveries from GitHub's public example payloads, with their dates changed to
+ * yesterday. Each delivery gets a new id, so none is a duplicate.
+ */
 public final class DeliveryFactory {
   private static final int NEAREST_EXAMPLES = 16;
   private final List<Body> bodies;
 
-  /** One of the examples. */
+  /** An example payload, with its event type and content hash. */
   public record Body(String eventType, byte[] bytes, String contentHash) {}
 
   private DeliveryFactory(List<Body> bodies) {
     this.bodies = bodies;
   }
 
-  /** Returns the 16 examples whose size is nearest to the given one. */
+  /** Returns a factory for the 16 examples whose size is closest to the given one. */
   public static DeliveryFactory near(int bytes) {
     return new DeliveryFactory(
         examples().stream()
@@ -52,7 +56,10 @@ public final class DeliveryFactory {
             .toList());
   }
 
-  /** Returns all examples, with the smaller ones repeated until the average has the given size. */
+  /**
+   * Returns a factory for all examples, in which the smaller ones are repeated until the average
+   * size has dropped to the given one.
+   */
   public static DeliveryFactory averaging(int bytes) {
     List<Body> bodies = new ArrayList<>(examples());
     DeliveryFactory deliveries = new DeliveryFactory(bodies);
@@ -67,7 +74,9 @@ public final class DeliveryFactory {
 
   private static List<Body> examples() {
     Instant yesterday = Instant.now().minus(Duration.ofDays(1));
-    return GitHubExample.all().stream().map(example -> movedTo(yesterday, example)).toList();
+    return GitHubExampleReader.readAll().stream()
+        .map(example -> movedTo(yesterday, example))
+        .toList();
   }
 
   private static Body movedTo(Instant time, GitHubExample example) {
@@ -80,12 +89,11 @@ public final class DeliveryFactory {
     return new Body(example.eventType(), bytes, ContentHash.of(bytes));
   }
 
-  /** Returns the bodies. */
   public List<Body> bodies() {
     return bodies;
   }
 
-  /** Returns the average size of a body. */
+  /** Returns the average size of the bodies in bytes. */
   public double averageBytes() {
     return bodies.stream().mapToInt(body -> body.bytes.length).average().orElseThrow();
   }
@@ -111,8 +119,8 @@ public final class DeliveryFactory {
 
   /** Returns the record of a new event of 500 bytes from a custom source. */
   public static ProducerRecord<byte[], byte[]> smallRecord() {
-    String id = SmallEvents.id();
-    byte[] body = SmallEvents.body(id, 500);
+    String id = SmallEventFactory.id();
+    byte[] body = SmallEventFactory.body(id, 500);
     Instant now = Instant.now().truncatedTo(ChronoUnit.MILLIS);
     return KafkaEventPublisher.kafkaRecord(
         Topics.WEBHOOK_EVENTS,

@@ -24,19 +24,24 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Measures the whole stack from HTTP to an audited row. The CPU of the senders does not count. */
+/**
+ * Measures the throughput of the whole stack, from the HTTP request to the audited row. The CPU
+ * time of the load generator is not included.
+ */
 @Command(
     name = "end-to-end",
     description =
         "Measure the throughput from HTTP to ClickHouse, for single events and for batches.")
 public final class EndToEndBench extends Benchmark {
 
-  /** The stack is warm once the JIT compilers need less than this share of its CPU. */
+  /**
+   * The warm-up ends once JIT compilation takes less than this fraction of the stack's CPU time.
+   */
   private static final double WARM_COMPILER_SHARE = 0.05;
 
   private static final int MAX_WARM_UPS = 10;
 
-  /** The senders pause while this many acknowledged events have no row. */
+  /** The senders pause while more than this many acknowledged events are not yet in ClickHouse. */
   private static final int MAX_BACKLOG = 100_000;
 
   private record Workload(String name, int bytes, int eventsPerRequest, int connections) {}
@@ -112,7 +117,10 @@ public final class EndToEndBench extends Benchmark {
         .until(() -> writer.one(audited, Long.class) >= sent.get());
   }
 
-  /** Sums the segments. Their indexes are left out, because Kafka preallocates them. */
+  /**
+   * Returns the total size of Kafka's log segments. Index files are excluded, because Kafka
+   * preallocates them.
+   */
   private long kafkaBytes() throws IOException {
     try (Stream<Path> files = Files.walk(kafkaData)) {
       return files
@@ -129,7 +137,10 @@ public final class EndToEndBench extends Benchmark {
         Long.class);
   }
 
-  /** Sends for the length of a measurement, and returns when each event has its row. */
+  /**
+   * Sends as fast as possible for {@code --seconds}, and then waits until all events are in
+   * ClickHouse.
+   */
   private void flood(Workload workload) throws InterruptedException {
     long deadline = System.nanoTime() + Duration.ofSeconds(seconds).toNanos();
     ExecutorService threads = Executors.newCachedThreadPool();
@@ -164,7 +175,7 @@ public final class EndToEndBench extends Benchmark {
       }
       ByteArrayOutputStream body = new ByteArrayOutputStream();
       for (int i = 0; i < workload.eventsPerRequest(); i++) {
-        body.writeBytes(SmallEvents.body(SmallEvents.id(), workload.bytes()));
+        body.writeBytes(SmallEventFactory.body(SmallEventFactory.id(), workload.bytes()));
       }
       sender.send(body.toByteArray());
       sent.addAndGet(workload.eventsPerRequest());

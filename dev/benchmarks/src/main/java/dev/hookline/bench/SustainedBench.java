@@ -28,8 +28,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /**
- * Sends at a constant rate, and shows whether a lag, the memory or the number of parts keeps
- * growing.
+ * Sends events at a constant rate, to show whether any lag, the memory use or the number of
+ * ClickHouse parts keeps growing.
  */
 @Command(
     name = "sustained",
@@ -38,7 +38,7 @@ import picocli.CommandLine.Option;
 public final class SustainedBench extends Benchmark {
   private static final int BATCH = 500;
 
-  /** With a single connection, slow responses would lower the rate. */
+  /** The number of concurrent connections. With only one, slow responses would lower the rate. */
   private static final int CONNECTIONS = 8;
 
   private static final int OBJECTS = 500_000;
@@ -51,7 +51,10 @@ public final class SustainedBench extends Benchmark {
   private static final String ROLLUP_CENTS =
       "SELECT ifNull(sum(cents), 0) FROM hookline_own.revenue";
 
-  /** Each event has one cent. */
+  /**
+   * Selects the values of a {@link Sample}. Each event is worth one cent, so the rollup's sum is
+   * the number of events that it has processed.
+   */
   private static final String SAMPLE =
       """
       SELECT (SELECT count() FROM normalized_events) AS events, (SELECT count() FROM typed_payments) AS typed, (%s) AS rollup,
@@ -148,7 +151,7 @@ public final class SustainedBench extends Benchmark {
       ByteArrayOutputStream body = new ByteArrayOutputStream();
       for (int i = 0; i < BATCH; i++) {
         String fields = "{\"account\":\"acct_" + random.nextInt(OBJECTS) + "\",\"cents\":1,";
-        byte[] event = SmallEvents.body(SmallEvents.id(), 501 - fields.length());
+        byte[] event = SmallEventFactory.body(SmallEventFactory.id(), 501 - fields.length());
         body.writeBytes(fields.getBytes(UTF_8));
         body.write(event, 1, event.length - 1);
       }

@@ -1,17 +1,17 @@
 package dev.hookline.bench;
 
 import dev.hookline.cli.installation.Installation;
+import dev.hookline.cli.send.WebhookClient;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.gateway.DeliveryResponse;
 import dev.hookline.clients.gateway.OutgoingDelivery;
 import dev.hookline.provider.github.GitHubProvider;
-import dev.hookline.simulator.traffic.WebhookClient;
 import java.net.HttpURLConnection;
 
 /** Sends GitHub webhooks to the gateway of a stack, one at a time. */
 public final class WebhookSender {
 
-  /** The organisation of all benchmarks. */
+  /** The organisation to which the benchmarks send GitHub webhooks. */
   public static final String ORG = "acme";
 
   private final WebhookClient gateway;
@@ -23,7 +23,7 @@ public final class WebhookSender {
     secret = installation.webhookSecret(ORG, GitHubProvider.NAME, System.getenv());
   }
 
-  /** Returns when the gateway has accepted the webhook as a new event. */
+  /** Sends a webhook, and fails unless the gateway accepts it as a new event. */
   public void send(String eventType, String deliveryId, byte[] body) throws InterruptedException {
     OutgoingDelivery delivery =
         new OutgoingDelivery(

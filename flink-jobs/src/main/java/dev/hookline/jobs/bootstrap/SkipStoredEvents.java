@@ -43,7 +43,7 @@ final class SkipStoredEvents extends RichFilterFunction<EncodedEvent> {
 
   private static final String END_OFFSET =
       """
-      SELECT max(kafka_offset + 1) FROM normalized_events
+      SELECT if(count() = 0, 0, max(kafka_offset) + 1) FROM normalized_events
       WHERE topic_id = {topic_id:String} AND kafka_partition = {partition:Int32} AND kafka_offset >= {from:Int64}""";
 
   /** Computes the same value as {@link #hash}. */

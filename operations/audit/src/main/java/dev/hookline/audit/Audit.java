@@ -9,6 +9,7 @@ import dev.hookline.clients.kafka.OffsetRanges;
 import dev.hookline.clients.kafka.WebhookLog;
 import dev.hookline.clients.progress.JobBarrier;
 import dev.hookline.clients.progress.JobProgress;
+import dev.hookline.clients.progress.ProgressListener;
 import dev.hookline.contract.DecodeResult;
 import dev.hookline.contract.EventIdentity;
 import dev.hookline.contract.RecordCodec;
@@ -35,25 +36,25 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 public final class Audit {
 
   /**
-   * Maximum number of missing events that a partial audit looks up outside the offset ranges. Any
-   * further missing events count as lost.
+   * The maximum number of missing events that a partial audit looks up outside the offset ranges.
+   * Any further missing events count as lost.
    */
   private static final int MAX_SEARCHED_IDENTITIES = 100_000;
 
   /** The sum of the job's maximum windows.fireInterval (5 s) and clickhouse.flushInterval (1 s). */
   static final Duration FIRING_AND_FLUSH = Duration.ofSeconds(6);
 
-  /** The first step after the wait for the job. */
+  /** The progress message of the first step after the wait for the job. */
   public static final String RECOUNTING = "recounting the aggregates";
 
   private record Reject(String identity, int kafkaPartition, long kafkaOffset, String reason) {}
 
   private record Counts(long physicalRows, long rows, long rejected, String windows) {}
 
-  /** When an audit began, and whether Kafka then had all events that were accepted before. */
+  /** When an audit began, and whether all events accepted until then had reached Kafka. */
   private record Start(AuditStart at, boolean isAllInKafka) {}
 
-  /** The report on the events, and the time on ClickHouse's clock when the job had settled. */
+  /** The report on the events, and ClickHouse's time when the job had caught up. */
   private record EventsResult(AuditReport report, Instant settledAt) {}
 
   private final Connections connections;
@@ -62,7 +63,7 @@ public final class Audit {
   private final ClickHouseClient clickHouse;
   private final Duration timeout;
   private final Sleeper sleeper;
-  private final Consumer<String> progress;
+  private final ProgressListener progress;
 
   /**
    * Creates an audit.
@@ -77,7 +78,7 @@ public final class Audit {
       Connections connections,
       Optional<Instant> since,
       Duration timeout,
-      Consumer<String> progress) {
+      ProgressListener progress) {
     this(connections, AuditCheck.load(), since, timeout, Sleeper.SYSTEM, progress);
   }
 
@@ -87,7 +88,7 @@ public final class Audit {
       Optional<Instant> since,
       Duration timeout,
       Sleeper sleeper,
-      Consumer<String> progress) {
+      ProgressListener progress) {
     this.connections = connections;
     this.check = check;
     this.since = since;
@@ -132,15 +133,15 @@ public final class Audit {
       AuditCheck.Result result = check.get().run(request);
       return report.with(result, timedOut(result.unsettled(), "final"));
     } catch (HooklineException e) {
-      // a rejected query says nothing about the events, so the exit code must not be 1
+      // A failed query is not a failed check, so the exit code must be 2 rather than 1.
       throw HooklineException.error(e.getMessage(), e);
     }
   }
 
   private EventsResult auditEvents(WaitBudget waits) throws InterruptedException {
     AuditStart startedAt = AuditStart.read(clickHouse);
-    // The outbox comes before the log, because the relay may move an event at any time.
-    Start start = new Start(startedAt, !connections.outboxMayHaveEvents().getAsBoolean());
+    // Check the outbox before the topic, because an event may move to Kafka at any time.
+    Start start = new Start(startedAt, !connections.outboxMayHaveEvents());
     try (WebhookLog log = new WebhookLog(connections.kafka())) {
       OffsetRanges offsets = since.map(log::since).orElseGet(log::now);
       try (AuditComparison comparison = new AuditComparison(offsets)) {
@@ -156,7 +157,7 @@ public final class Audit {
       AuditComparison comparison,
       WaitBudget waits)
       throws InterruptedException {
-    // A thread reads the topic. Meanwhile the job settles and ClickHouse recounts.
+    // Read the topic in the background while the job catches up and ClickHouse recounts.
     ExecutorService reader = Executors.newSingleThreadExecutor();
     try {
       Future<AuditComparison> records =
@@ -168,7 +169,7 @@ public final class Audit {
           : HooklineException.error("reading the Kafka records failed: " + e.getCause(), e);
     } finally {
       reader.shutdownNow();
-      reader.awaitTermination(1, TimeUnit.MINUTES); // before its files are closed
+      reader.awaitTermination(1, TimeUnit.MINUTES); // before the comparison closes its files
     }
   }
 
@@ -177,7 +178,9 @@ public final class Audit {
       log.read(
           offsets,
           record -> addRecord(record, comparison),
-          read -> progress.accept(read + " of " + offsets.size() + " records read"));
+          read ->
+              progress.accept(
+                  read + " of " + offsets.size() + " records read", read, offsets.size()));
     }
   }
 
@@ -198,18 +201,18 @@ public final class Audit {
             progress);
     boolean settled = waits.spend((remaining, clock) -> waiter.await(offsets, remaining));
     Instant settledAt = now(clickHouse);
-    Recounts recounts = new Recounts(clickHouse, () -> hasGrown(log, offsets), progress);
+    var recounts = new AggregateRecounter(clickHouse, () -> hasGrown(log, offsets), progress);
     progress.accept(RECOUNTING);
     AuditQueries hourly = since.isPresent() ? nearChangedHours(clickHouse, queries) : queries;
-    Recounts.Summary hours = recounts.run(hourly.aggregateSummary());
-    Recounts.Summary view = recounts.run(hourly.viewSummary());
+    AggregateRecounter.Summary hours = recounts.run(hourly.aggregateSummary());
+    AggregateRecounter.Summary view = recounts.run(hourly.viewSummary());
     List<ObjectFindings> objects;
     Optional<String> unsettled = settled ? Optional.empty() : Optional.of(waiter.reason());
     try (ObjectComparison compared =
         new ObjectComparison(clickHouse, Optional.of(offsets), since.isPresent(), progress)) {
       compared.readTables();
       if (settled && since.isEmpty() && hasGrown(log, offsets)) {
-        // The newest objects do not have their events yet.
+        // The newest objects may come from events that are not stored yet, so wait again.
         unsettled =
             waits.spend(
                 (remaining, clock) ->
@@ -222,11 +225,11 @@ public final class Audit {
     AuditComparison comparison = records.get();
     progress.accept("comparing rows");
     compareRows(log, queries, comparison);
-    Findings findings = comparison.findings();
+    EventFindings findings = comparison.findings();
     List<AuditReport.Example> physicalDuplicates =
         findings.physicalDuplicates() == 0
             ? List.of()
-            : Examples.ofPhysicalDuplicates(clickHouse, queries);
+            : DifferenceExamples.ofPhysicalDuplicates(clickHouse, queries);
 
     List<AuditReport.Example> examples = new ArrayList<>(timedOut(unsettled, "preliminary"));
     if (findings.accepted() == 0) {
@@ -234,7 +237,7 @@ public final class Audit {
     }
     examples.addAll(comparison.examples());
     examples.addAll(physicalDuplicates);
-    examples.addAll(Examples.of(hours, view, objects));
+    examples.addAll(DifferenceExamples.of(hours, view, objects));
     AuditReport report =
         new AuditReport(
             unsettled.isEmpty(),
@@ -251,7 +254,7 @@ public final class Audit {
     return new EventsResult(report, settledAt);
   }
 
-  /** Explains a timeout, if there is one, and says whether the counts are final or preliminary. */
+  /** Returns the report lines that explain a timeout; empty if there was none. */
   private List<AuditReport.Example> timedOut(Optional<String> reason, String counts) {
     if (reason.isEmpty()) {
       return List.of();
@@ -273,11 +276,11 @@ public final class Audit {
     return clickHouse.one(Sql.of("SELECT now64(3)"), Instant.class);
   }
 
-  /** With --since, older records must be covered by earlier audits. */
+  /** Returns what the audit covers. With --since, earlier audits must cover the older records. */
   private AuditReport.Coverage coverage(Start start, OffsetRanges offsets) {
-    boolean all = since.isEmpty() || AuditPosition.read(clickHouse).isContinuedBy(offsets);
+    boolean all = since.isEmpty() || AuditedOffsets.read(clickHouse).isContinuedBy(offsets);
     Instant until =
-        start.isAllInKafka() ? start.at().time() : AuditPosition.read(clickHouse).completeUntil();
+        start.isAllInKafka() ? start.at().time() : AuditedOffsets.read(clickHouse).completeUntil();
     return new AuditReport.Coverage(
         start.at().order(), all ? Optional.of(until) : Optional.empty(), false, false);
   }
@@ -304,7 +307,6 @@ public final class Audit {
     }
   }
 
-  /** Adds the rejects and rows within the offsets. */
   static void addRows(
       ClickHouseClient clickHouse, AuditQueries queries, AuditComparison comparison) {
     clickHouse.forEach(
@@ -330,8 +332,8 @@ public final class Audit {
           comparison::physicalRowOutsideRange);
       addEarlierRows(clickHouse, queries, comparison, false);
     }
-    // A record is in the log before its row exists. So the log's end is read at the first row,
-    // when the query has chosen its parts.
+    // A record is always in Kafka before its row exists. So read the end offsets when the first row
+    // arrives, at which point the query has already chosen its parts.
     AtomicReference<OffsetRanges> logAfterQuery = new AtomicReference<>();
     clickHouse.forEach(
         queries.rowsBeyondRange(),
@@ -346,10 +348,10 @@ public final class Audit {
   }
 
   /**
-   * Looks up the missing events by id, because the row of a redelivery may be older than the offset
-   * ranges.
+   * Looks up the missing events by id, because a redelivered event has its row at the offset of the
+   * first delivery, which may lie before the audited range.
    *
-   * @param stopAtLoss whether to stop once a whole batch is lost, and so to report it sooner
+   * @param stopAtLoss whether to stop at the first batch without any row, to report a loss sooner
    */
   static void addEarlierRows(
       ClickHouseClient clickHouse,
@@ -383,9 +385,7 @@ public final class Audit {
         .anyMatch(range -> now.ranges().get(range.getKey()).to() > range.getValue().to());
   }
 
-  /**
-   * Returns the row counts. While events arrive the windows keep changing, so they are left out.
-   */
+  /** Returns the row counts as text. Omits the windows while new events keep changing them. */
   private String counts(WebhookLog log, OffsetRanges offsets, AuditQueries queries) {
     boolean live = hasGrown(log, offsets);
     Counts counts = clickHouse.one(queries.counts(), Counts.class);

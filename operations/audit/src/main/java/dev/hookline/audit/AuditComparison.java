@@ -16,12 +16,13 @@ import org.jspecify.annotations.Nullable;
  * Compares Kafka records with ClickHouse rows. Add all records first, then rejects and rows in any
  * order, then read {@link #findings}. Not thread-safe.
  *
- * <p>Its memory is bounded, because it groups in temporary files. It first groups by offset, to
- * compare rejects and physical rows with their records. Then it groups by identity, to count.
+ * <p>Memory use is bounded, because the entries are grouped in temporary files. They are first
+ * grouped by offset, to compare rejects and physical rows with their records, and then by identity,
+ * to count lost and duplicate events.
  */
 public final class AuditComparison implements AutoCloseable {
 
-  /** How many examples of each field are kept. */
+  /** The number of examples that are kept for each kind of difference. */
   static final int EXAMPLES_PER_FIELD = 5;
 
   private record Example(AuditEntry entry, String detail) {}
@@ -45,13 +46,13 @@ public final class AuditComparison implements AutoCloseable {
   private long physicalDuplicates;
   private long expired;
 
-  /** What is known about one offset. */
+  /** The Kafka record at one offset, and whether it was rejected. */
   private static final class OffsetState {
     @Nullable AuditEntry record;
     boolean isRejected;
   }
 
-  /** The counts of one identity. */
+  /** The number of records, rejects and rows that have one identity. */
   private static final class IdentityCounts {
     final String identity;
     @Nullable AuditEntry firstRecord;
@@ -79,7 +80,10 @@ public final class AuditComparison implements AutoCloseable {
       return rows + rowsOutsideRange == 0 && rejected < records;
     }
 
-    /** If all records are rejected, rows at other offsets are not the subject of this audit. */
+    /**
+     * Returns the number of rows at any offset, or 0 if all audited records were rejected, because
+     * rows at other offsets then do not belong to this audit.
+     */
     long allRows() {
       return rows == 0 && rejected == records ? 0 : rows + rowsOutsideRange;
     }
@@ -108,7 +112,7 @@ public final class AuditComparison implements AutoCloseable {
   /**
    * Adds a row of rejected_events, unless its record is outside the offset ranges.
    *
-   * @param identity as the row states it; may be incomplete
+   * @param identity the identity in the row, which may be incomplete
    */
   public void reject(int partition, long offset, String identity, String reason) {
     if (!offsets.contains(partition, offset)) {
@@ -133,9 +137,9 @@ public final class AuditComparison implements AutoCloseable {
   }
 
   /**
-   * Adds a deduplicated row from outside the offset ranges. It counts if its identity also occurs
-   * inside the ranges. Then either retention has removed the record of the first delivery, or the
-   * row is a duplicate.
+   * Adds a deduplicated row from outside the offset ranges. The row matters only if its identity
+   * also occurs inside the ranges. In that case, either the row is from the first delivery, whose
+   * record Kafka no longer retains, or it is a duplicate.
    */
   public void rowOutsideRange(EventRow row) {
     if (!offsets.contains(row.partition(), row.offset())) {
@@ -174,8 +178,8 @@ public final class AuditComparison implements AutoCloseable {
 
   /**
    * Returns up to {@code limit} identities that have neither a row nor a reject. Call it after all
-   * rejects and rows within the offset ranges were added. Pass other rows of these identities to
-   * {@link #rowOutsideRange}.
+   * rejects and rows within the offset ranges were added. If these identities have rows at other
+   * offsets, pass those to {@link #rowOutsideRange}.
    */
   List<String> missing(int limit) {
     compareOffsets();
@@ -192,12 +196,12 @@ public final class AuditComparison implements AutoCloseable {
   }
 
   /** Returns the findings. Call it after everything was added. */
-  public Findings findings() {
+  public EventFindings findings() {
     compareOffsets();
     try (byIdentity) {
       byIdentity.fold(IdentityCounts::new, this::compareWithIdentity, this::countIdentity);
     }
-    return new Findings(
+    return new EventFindings(
         accepted,
         rejected,
         late,
@@ -211,7 +215,8 @@ public final class AuditComparison implements AutoCloseable {
   }
 
   /**
-   * Returns the five examples with the lowest offsets for each field. Call {@link #findings} first.
+   * Returns, for each kind of difference, the five examples with the lowest offsets. Call {@link
+   * #findings} first.
    */
   public List<AuditReport.Example> examples() {
     return Stream.of(
@@ -237,7 +242,10 @@ public final class AuditComparison implements AutoCloseable {
     byIdentity.add(row.identity(), new AuditEntry(kind, row.partition(), row.offset()));
   }
 
-  /** Keeps 8 bytes of a hash in hex. A marker such as {@code erased} is shorter, and stays. */
+  /**
+   * Truncates a hex hash to its first 8 bytes. Shorter markers such as {@code erased} are
+   * unchanged.
+   */
   private static String hashPrefix(String hash) {
     return hash.substring(0, Math.min(hash.length(), 16));
   }
@@ -268,9 +276,9 @@ public final class AuditComparison implements AutoCloseable {
   }
 
   /**
-   * A reject accounts only for the record at its offset, not for others of the same identity. After
-   * the topic was recreated, another event may be at that offset: it is not accounted for. The
-   * identity of a conflict must still have a row.
+   * Returns whether a reject explains why the record at its offset has no row. It does not if the
+   * identities differ, which can happen after the topic was recreated. Nor does it for a conflict,
+   * because the first event with that identity must still have a row.
    */
   private static boolean accountsFor(AuditEntry reject, AuditEntry record) {
     return record.kind() == Kind.RECORD

@@ -11,16 +11,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What the audit found. docs/reference/audit.md defines each number.
+ * The result of an audit. docs/reference/audit.md defines each number.
  *
  * @param settled whether the job and the application had finished processing the offset ranges
  * @param since the time from which records were compared; empty for all
  * @param offsets the offsets that were compared
  * @param coverage how far this audit extends the audited time range
- * @param findings from the comparison, identity by identity
+ * @param findings from the comparison of Kafka's records with the stored events
  * @param aggregates from the recount of the hourly activity per person
  * @param views from the recount of v_events_by_hour, which a materialized view fills
- * @param objects from the comparison of the tables of objects with the events
+ * @param objects from the comparison of the object tables with the events
  * @param tables from the comparison of the users' tables with the events
  * @param application from the application's check; empty without an application
  * @param examples a few examples for each failed field
@@ -30,7 +30,7 @@ public record AuditReport(
     Optional<Instant> since,
     OffsetRanges offsets,
     Coverage coverage,
-    Findings findings,
+    EventFindings findings,
     Aggregates aggregates,
     Aggregates views,
     Objects objects,
@@ -39,18 +39,19 @@ public record AuditReport(
     List<Example> examples) {
 
   /**
-   * How far an audit extends the audited time range.
+   * The time up to which an audit shows the data to be complete.
    *
-   * @param startedAt when the audit read the topic's offsets, but after all audits stored by then
-   * @param completeUntil if the audit passes, all events accepted before this time are audited; the
-   *     epoch if no such time is known yet; empty if the audit skips unaudited records
-   * @param continuous whether the worker ran it
+   * @param startedAt when the audit read the topic's offsets, moved forward if necessary so that it
+   *     is later than all stored audits
+   * @param completeUntil if the audit passes, all events accepted before this time are audited. It
+   *     is the epoch if no such time is known yet, and empty if the audit skipped unaudited records
+   * @param continuous whether the worker ran the audit
    * @param afterGap whether Kafka had lost records that no audit had compared
    */
   public record Coverage(
       Instant startedAt, Optional<Instant> completeUntil, boolean continuous, boolean afterGap) {
 
-    /** Does not extend the audited time range. */
+    /** The coverage of an audit that does not extend the audited time range. */
     public static final Coverage NONE = new Coverage(Instant.EPOCH, Optional.empty(), false, false);
 
     Coverage until(Instant time) {
@@ -59,7 +60,7 @@ public record AuditReport(
   }
 
   /**
-   * The recount of an aggregate.
+   * The result of recomputing an aggregate from the events and comparing it with the stored one.
    *
    * @param cells aggregate rows (cells) in the stored result or in the recount; for
    *     v_events_by_hour, only those that were compared
@@ -69,7 +70,7 @@ public record AuditReport(
   public record Aggregates(long cells, long unverified, long differing) {}
 
   /**
-   * The comparison of the tables that keep the newest version of each object.
+   * The result of comparing the object tables, such as {@code pull_requests}, with the events.
    *
    * @param rows objects that were compared
    * @param differing objects whose row is not the newest version derived from the events
@@ -88,17 +89,17 @@ public record AuditReport(
   /**
    * An example of a difference.
    *
-   * @param field the JSON key of its count
+   * @param field the JSON key of the count that includes this difference
    * @param detail a description for the user
    */
   public record Example(String field, String detail) {}
 
-  /** Copies the examples. */
+  /** Makes an immutable copy of the examples. */
   public AuditReport {
     examples = List.copyOf(examples);
   }
 
-  /** Returns the report of an audit without a record. */
+  /** Returns the report of an audit that had no records to compare. */
   static AuditReport empty(OffsetRanges offsets, Coverage coverage) {
     return new AuditReport(
         true,
@@ -114,12 +115,15 @@ public record AuditReport(
         List.of());
   }
 
-  /** Returns this report for an audit that did not run the application's check, if there is one. */
+  /** Returns a copy in which the application's check, if there is one, is reported as skipped. */
   AuditReport withSkipped(Optional<AuditCheck> check) {
     return check.map(present -> with(present.skipped(), List.of())).orElse(this);
   }
 
-  /** Returns this report with the result of the application's check, and its timeout, if any. */
+  /**
+   * Returns a copy with the result of the application's check, and with the lines that explain its
+   * timeout, if any.
+   */
   AuditReport with(AuditCheck.Result result, List<Example> timeout) {
     List<Example> all = new ArrayList<>(examples);
     all.addAll(timeout);
@@ -139,14 +143,15 @@ public record AuditReport(
   }
 
   /**
-   * Returns this report with the vanished events as {@code lost}. The comparison with Kafka may
-   * have found the same events, so the higher number counts.
+   * Returns a copy that counts the events which vanished from ClickHouse as {@code lost}. The
+   * comparison with Kafka may have found the same events, so the result is the higher of the two
+   * counts rather than their sum.
    */
   public AuditReport withLosses(StoredLosses losses) {
     if (losses.events() == 0) {
       return this;
     }
-    Findings all = findings.withLost(Math.max(findings.lost(), losses.events()));
+    EventFindings all = findings.withLost(Math.max(findings.lost(), losses.events()));
     List<Example> explained = new ArrayList<>(examples);
     explained.add(0, new Example("lost", losses.summary()));
     return new AuditReport(
@@ -163,7 +168,7 @@ public record AuditReport(
         explained);
   }
 
-  /** Returns this report with the comparison of the users' tables, and what both cover together. */
+  /** Returns a copy with the comparison of the users' tables, and with the given coverage. */
   AuditReport with(TableComparison compared, Coverage covered) {
     List<Example> all = new ArrayList<>(examples);
     compared.examples().forEach(detail -> all.add(new Example("table_difference", detail)));
@@ -183,15 +188,14 @@ public record AuditReport(
 
   /** The result of the audit. */
   public enum Verdict {
-    /** The job settled, and nothing differs. */
+    /** The job caught up, and nothing differs. */
     PASSED,
-    /** The job did not settle, or something differs. */
+    /** The job did not catch up in time, or something differs. */
     FAILED,
     /** There was nothing to compare, so the audit proves nothing. */
     NOTHING_COMPARED
   }
 
-  /** Returns the verdict. */
   public Verdict verdict() {
     if (!settled || !failedFields().isEmpty()) {
       return Verdict.FAILED;
@@ -202,7 +206,7 @@ public record AuditReport(
         : Verdict.PASSED;
   }
 
-  /** Returns true if the job settled, something was compared, and nothing differs. */
+  /** Returns true if the job caught up, something was compared, and nothing differs. */
   public boolean passed() {
     return verdict() == Verdict.PASSED;
   }

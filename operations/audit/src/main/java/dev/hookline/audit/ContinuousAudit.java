@@ -27,28 +27,31 @@ import java.util.function.Supplier;
  * Call {@link #poll} every few seconds. It audits once per interval, and immediately if rows are
  * missing or there is a backlog.
  *
- * <p>The time until which the data is complete is always the audit's own start, just before a
- * confirmed read of the log's ends. It is stored with the first passed audit that reaches these
- * ends.
+ * <p>To determine until when the data is complete, each audit notes its start time and then reads
+ * the topic's end offsets. The first passed audit that reaches those offsets stores the noted time
+ * as {@code complete_until}.
  *
- * <p>The table {@code audits} holds all state that must survive a restart. Two instances may audit
+ * <p>The {@code audits} table holds all state that must survive a restart. Two instances may audit
  * the same records, which is harmless. Not thread-safe.
  */
 public final class ContinuousAudit implements AutoCloseable {
 
   /**
-   * The maximum number of records of one audit. It is large, because each audit recounts the whole
-   * hours of its events.
+   * The maximum number of records in one audit. It is large because every audit recounts the whole
+   * hours in which its events happened, however few they are.
    */
   private static final int MAX_RECORDS = 2_000_000;
 
   /** The maximum size of the payloads of one audit, which ClickHouse may parse in one statement. */
   private static final long MAX_PAYLOAD_BYTES = 1L << 30;
 
-  /** How many audited records of each partition are read again. Not every record has a row. */
+  /**
+   * How many already audited records of each partition are read again to detect a truncated log.
+   * One would not be enough, because not every record has a row.
+   */
   private static final int RECHECKED_RECORDS = 20;
 
-  /** How long an audit waits for the job to commit the ends that it has just read. */
+  /** How long an audit waits for the job to commit the end offsets that the audit has just read. */
   private static final Duration COMMIT_TIMEOUT = Duration.ofSeconds(10);
 
   private static final String HISTORY =
@@ -60,7 +63,10 @@ public final class ContinuousAudit implements AutoCloseable {
 
   private record History(Instant last, boolean failed, long passed) {
 
-    /** An audit in the future was dated by a wrong clock, so its age is unknown. */
+    /**
+     * Returns whether the last audit is younger than the interval. An audit that is dated in the
+     * future does not count, because a wrong clock makes its age unknown.
+     */
     boolean hasAuditWithin(Duration interval, Instant now) {
       return !last.isAfter(now) && now.isBefore(last.plus(interval));
     }
@@ -73,14 +79,15 @@ public final class ContinuousAudit implements AutoCloseable {
   private final int maxRecords;
   private final Sleeper sleeper;
   private final WebhookLog log;
-  private final MissingRows missingRows;
+  private final MissingRowDetector missingRows;
   private final EndMarkers<Instant> markers = new EndMarkers<>();
 
   /** The committed offsets at the previous poll. Their rows should be inserted by now. */
   private Map<Integer, Long> committedBefore = Map.of();
 
   /**
-   * The offsets whose rows the job had written before the last audit, if that has left a backlog.
+   * The offsets up to which the job is known to have written all rows. They are kept only while
+   * there is a backlog, so that the next audit need not wait for the job again.
    */
   private Map<Integer, Long> settled = Map.of();
 
@@ -88,19 +95,21 @@ public final class ContinuousAudit implements AutoCloseable {
   private boolean hasBacklog;
   private boolean differedBefore;
 
-  /** How long the last audit took. Records have piled up meanwhile, so the pause is shorter. */
+  /** How long the last audit took. The pause before the next audit is shortened by this much. */
   private Duration lastDuration = Duration.ZERO;
 
-  /** Whether a table that lagged has kept the last audit from advancing the time. */
+  /**
+   * Whether a lagging user table prevented the last audit from advancing {@code complete_until}.
+   */
   private boolean awaitsTables;
 
   /**
-   * Opens a Kafka consumer.
+   * Creates the audit, and opens its Kafka consumer.
    *
-   * @param connections with the writer's ClickHouse client
+   * @param connections must have the writer's ClickHouse client
    * @param check the application's check of a sample, which must be cheap
    * @param tables the progress of the users' tables
-   * @param interval from the start of one audit to that of the next
+   * @param interval the time from the start of one audit to the start of the next
    */
   public ContinuousAudit(
       Connections connections,
@@ -124,30 +133,32 @@ public final class ContinuousAudit implements AutoCloseable {
     this.interval = interval;
     this.maxRecords = maxRecords;
     this.sleeper = sleeper;
-    this.missingRows = new MissingRows(this.connections.clickHouse());
+    this.missingRows = new MissingRowDetector(this.connections.clickHouse());
     this.log = WebhookLog.failingFast(connections.kafka());
   }
 
   /**
-   * Audits, if it is time or if rows are missing.
+   * Runs an audit if one is due or if rows are missing.
    *
    * @return the result, if one was stored
-   * @throws HooklineException if a server does not respond, or the job does not settle
+   * @throws HooklineException if a server does not respond, or the job does not catch up
    */
   public Optional<AuditReport> poll() throws InterruptedException {
     ClickHouseClient clickHouse = connections.clickHouse();
     AuditStart start = AuditStart.read(clickHouse);
     Instant startedAt = start.time();
     Map<Integer, Long> committed = log.committed();
-    // Read before the ends, or another auditor could store a position beyond them in between.
-    AuditPosition position = AuditPosition.read(clickHouse);
+    // Read the audited offsets before the end offsets. Otherwise another worker could store audited
+    // offsets beyond those end offsets in between.
+    AuditedOffsets position = AuditedOffsets.read(clickHouse);
     History history = clickHouse.one(Sql.of(HISTORY), History.class);
     OffsetRanges retained = log.unconfirmed();
     OffsetRanges inserted =
         position.next(retained, committedBefore, Math.min(maxRecords, ParallelSlices.MAX_RECORDS));
     lag = OptionalLong.of(position.next(retained, retained.ends(), Long.MAX_VALUE).size());
     committedBefore = committed;
-    // Otherwise the status would say "No recent audit" for an interval after a slow first start.
+    // Audit as soon as the first complete_until can be stored. Otherwise the status would say "No
+    // recent audit" for a whole interval after a slow first start.
     boolean canClaimFirstTime =
         position.completeUntil().equals(Instant.EPOCH)
             && markers.oldest().filter(ends -> ends.isReachedBy(committedBefore)).isPresent();
@@ -171,18 +182,19 @@ public final class ContinuousAudit implements AutoCloseable {
   }
 
   /**
-   * Returns whether the last audit left out committed records, so that the next poll need not wait.
+   * Returns whether the last audit left out committed records, in which case the caller should poll
+   * again at once.
    */
   public boolean hasBacklog() {
     return hasBacklog;
   }
 
-  /** Returns how many records no passed audit had covered at the last poll. Thread-safe. */
+  /** Returns the number of records that were still unaudited at the last poll. Thread-safe. */
   public OptionalLong lag() {
     return lag;
   }
 
-  private AuditReport audit(AuditStart start, AuditPosition last, History history)
+  private AuditReport audit(AuditStart start, AuditedOffsets last, History history)
       throws InterruptedException {
     ClickHouseClient clickHouse = connections.clickHouse();
     Map<Integer, Long> settledBefore = settled;
@@ -190,7 +202,7 @@ public final class ContinuousAudit implements AutoCloseable {
     StoredLosses losses = new LossDetector(clickHouse).check();
     OffsetRanges all = markEnds(start.time(), committedBefore);
     Map<Integer, Long> committed = hasBacklog ? log.committed() : awaitCommit(all);
-    AuditPosition position = rewindIfTruncated(last, all);
+    AuditedOffsets position = rewindIfTruncated(last, all);
     OffsetRanges unaudited = position.next(all, committed, Long.MAX_VALUE);
     OffsetRanges offsets = nextOffsets(position, all, committed);
     Instant until = markers.removeReachedBy(offsets.ends()).orElse(Instant.EPOCH);
@@ -228,13 +240,13 @@ public final class ContinuousAudit implements AutoCloseable {
   }
 
   /**
-   * Reads the log's ends, and remembers them with the time if they include every event that was
-   * accepted before it. They do not while the outbox has events, or if the job had already read
-   * beyond them.
+   * Reads the topic's end offsets, and records them with the given time if they include every event
+   * accepted before that time. This is not the case while the outbox has events, or if the job has
+   * already committed later offsets.
    */
   private OffsetRanges markEnds(Instant time, Map<Integer, Long> committed) {
-    // The outbox comes before the log, because the relay may move an event at any time.
-    boolean isAllInKafka = !connections.outboxMayHaveEvents().getAsBoolean();
+    // Check the outbox before the topic, because an event may move to Kafka at any time.
+    boolean isAllInKafka = !connections.outboxMayHaveEvents();
     OffsetRanges all = log.now();
     Map<Integer, Long> ends = all.ends();
     boolean hasAllCommitted =
@@ -246,7 +258,10 @@ public final class ContinuousAudit implements AutoCloseable {
     return all;
   }
 
-  /** Returns the committed offsets once they have reached the ends, or after the timeout. */
+  /**
+   * Waits until the job has committed the given end offsets or the timeout expires, and returns the
+   * committed offsets.
+   */
   private Map<Integer, Long> awaitCommit(OffsetRanges all) throws InterruptedException {
     sleeper.pollUntil(
         sleeper.nanoTime() + COMMIT_TIMEOUT.toNanos(),
@@ -256,7 +271,7 @@ public final class ContinuousAudit implements AutoCloseable {
   }
 
   private OffsetRanges nextOffsets(
-      AuditPosition position, OffsetRanges all, Map<Integer, Long> committed) {
+      AuditedOffsets position, OffsetRanges all, Map<Integer, Long> committed) {
     OffsetRanges offsets = position.next(all, committed, maxRecords);
     for (int records = maxRecords / 2; records > 0 && isTooLarge(offsets); records /= 2) {
       offsets = position.next(all, committed, records);
@@ -271,10 +286,11 @@ public final class ContinuousAudit implements AutoCloseable {
   }
 
   /**
-   * Moves the position back if the last audited records were replaced. A truncated log can grow
-   * past the job's offset, and the job then skips the new records before that offset.
+   * Moves the audited offsets back if Kafka now has different records at the last of them. This
+   * happens when a truncated log grows past the job's offset again, and the job then skips the new
+   * records before that offset.
    */
-  private AuditPosition rewindIfTruncated(AuditPosition position, OffsetRanges all) {
+  private AuditedOffsets rewindIfTruncated(AuditedOffsets position, OffsetRanges all) {
     Map<Integer, Long> ends = new TreeMap<>(position.ends());
     ends.replaceAll(
         (partition, end) -> {
@@ -282,17 +298,18 @@ public final class ContinuousAudit implements AutoCloseable {
             return end;
           }
           long from = Math.max(all.ranges().get(partition).from(), end - RECHECKED_RECORDS);
-          List<TruncatedRows.Row> replaced =
-              TruncatedRows.find(
+          List<TruncatedRowFinder.Row> replaced =
+              TruncatedRowFinder.find(
                   connections.clickHouse(), log, all, partition, new Range(from, end));
           return replaced.isEmpty() ? end : from;
         });
-    return new AuditPosition(position.topicId(), ends, position.completeUntil());
+    return new AuditedOffsets(position.topicId(), ends, position.completeUntil());
   }
 
   /**
-   * Stores the report, unless it is a first failure without lost events. A job restart, a rebuild
-   * or an erasure can cause a transient difference. Lost events are never transient.
+   * Stores the report, unless it is a first failure without lost events. Such a failure is stored
+   * only if it repeats, because a job restart, a rebuild or an erasure can cause a transient
+   * difference. Lost events are never transient.
    */
   private Optional<AuditReport> store(AuditReport report) {
     if (!report.passed() && report.findings().lost() == 0 && !differedBefore) {

@@ -17,15 +17,16 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * One audit of {@link ContinuousAudit}. Unlike {@link Audit}, it scans no table: it finds rows by
- * skip indexes and by keys. So its cost depends on the number of new records, not on the size of
- * the tables.
+ * Runs a single audit for {@link ContinuousAudit}. Unlike {@link Audit}, it finds rows through skip
+ * indexes and keys instead of scanning tables, so its cost depends on the number of new records
+ * rather than on the size of the tables.
  */
 final class IncrementalAudit {
 
   /**
-   * In exact mode FINAL also reads every range that overlaps a selected one, and a small new part
-   * overlaps its whole month. Hidden duplicates are looked up by key instead.
+   * The ClickHouse settings that let queries with FINAL use the skip indexes. Exact mode is off
+   * because it also reads every range that overlaps a selected one, and a small new part overlaps
+   * its whole month. The duplicates that this could miss are looked up by key instead.
    */
   static final Map<String, String> SETTINGS =
       Map.of(
@@ -36,20 +37,20 @@ final class IncrementalAudit {
   private static final Duration JOB_TIMEOUT = Duration.ofSeconds(45);
 
   /**
-   * A check may wait several times for the application. The timeout is no longer, because after a
-   * restore it delays the report of lost events.
+   * The total time that the application's check may spend waiting. It is kept short because, after
+   * a restore, the wait delays the report of lost events.
    */
   private static final Duration CHECK_TIMEOUT = Duration.ofSeconds(45);
 
   private record SliceResult(
-      Findings findings, List<AuditReport.Example> examples, List<ObjectFindings> objects) {}
+      EventFindings findings, List<AuditReport.Example> examples, List<ObjectFindings> objects) {}
 
   private final Connections connections;
   private final ClickHouseClient clickHouse;
   private final Optional<AuditCheck> check;
   private final Sleeper sleeper;
 
-  /** The ClickHouse client must have {@link #SETTINGS}. */
+  /** Creates an audit. The ClickHouse client must be configured with {@link #SETTINGS}. */
   IncrementalAudit(Connections connections, Optional<AuditCheck> check, Sleeper sleeper) {
     this.connections = connections;
     this.clickHouse = connections.clickHouse();
@@ -58,10 +59,10 @@ final class IncrementalAudit {
   }
 
   /**
-   * Audits offsets whose rows the job has written. Without a record it queries nothing.
+   * Audits offset ranges whose rows the job has already written. Runs no query if they are empty.
    *
    * @param rotation see {@link AuditCheck.Request}
-   * @param startedAt on ClickHouse's clock
+   * @param startedAt the start of the audit on ClickHouse's clock
    */
   AuditReport run(
       WebhookLog log,
@@ -76,19 +77,20 @@ final class IncrementalAudit {
     Optional<AuditCheck.Result> application = checkApplication(rotation, startedAt);
     AuditQueries queries = Audit.nearChangedHours(clickHouse, new AuditQueries(offsets, true));
     // A later record may be counted in an hourly aggregate before its row is inserted.
-    Recounts recounts = new Recounts(clickHouse, () -> Audit.hasGrown(log, offsets), step -> {});
-    Recounts.Summary hours = recounts.run(queries.aggregateSummary());
-    Recounts.Summary view = recounts.run(queries.viewSummary());
+    AggregateRecounter recounts =
+        new AggregateRecounter(clickHouse, () -> Audit.hasGrown(log, offsets), step -> {});
+    AggregateRecounter.Summary hours = recounts.run(queries.aggregateSummary());
+    AggregateRecounter.Summary view = recounts.run(queries.viewSummary());
     // Compare rows last, so that a restore of ClickHouse during the earlier steps is detected.
     List<SliceResult> slices = ParallelSlices.map(offsets, this::compare);
-    Findings findings =
-        slices.stream().map(SliceResult::findings).reduce(Findings::plus).orElseThrow();
+    EventFindings findings =
+        slices.stream().map(SliceResult::findings).reduce(EventFindings::plus).orElseThrow();
     List<ObjectFindings> objects =
         slices.stream().flatMap(slice -> slice.objects().stream()).toList();
     Map<String, Integer> counts = new HashMap<>();
     List<AuditReport.Example> examples = new ArrayList<>();
     slices.forEach(slice -> examples.addAll(slice.examples()));
-    examples.addAll(Examples.of(hours, view, objects));
+    examples.addAll(DifferenceExamples.of(hours, view, objects));
     examples.removeIf(
         example ->
             counts.merge(example.field(), 1, Integer::sum) > AuditComparison.EXAMPLES_PER_FIELD);
@@ -125,7 +127,7 @@ final class IncrementalAudit {
   /**
    * Waits until the job has written the rows of offsets that it has committed.
    *
-   * @throws HooklineException if the job does not settle
+   * @throws HooklineException if the job does not catch up in time
    */
   void awaitJob(WebhookLog log, OffsetRanges offsets) throws InterruptedException {
     // Fails at once if there is no job to wait for.

@@ -2,7 +2,7 @@ package dev.hookline.audit;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.hookline.audit.EventKeys.Difference;
+import dev.hookline.audit.EventKeyStore.Difference;
 import dev.hookline.clients.Sleeper;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
@@ -20,10 +20,10 @@ import java.util.function.Predicate;
  * Finds stored events that have vanished from ClickHouse, whatever their age, and stores the result
  * for {@link StoredLosses}. It needs neither Kafka nor the job.
  *
- * <p>An insert adds equally many rows to {@code normalized_events} and to {@code event_keys}. So
- * {@link #check} reads a partition only if the difference between the two row counts in {@code
- * system.parts} has changed, and otherwise once a day. Only the comparison of the keys reports a
- * loss, because a merge of duplicates changes the row counts too.
+ * <p>An insert adds the same number of rows to {@code normalized_events} and to {@code event_keys}.
+ * {@link #check} therefore reads a partition only if the difference between the two row counts in
+ * {@code system.parts} has changed, and otherwise once a day. A changed difference is only a hint,
+ * because merging duplicates changes it too, so a loss is reported only after comparing the keys.
  *
  * <p>All state is in ClickHouse. Each method may be interrupted, repeated, or run in two processes.
  */
@@ -31,12 +31,18 @@ public final class LossDetector {
 
   private static final Duration STATEMENT_TIMEOUT = Duration.ofHours(1);
 
-  /** The row counts also differ for a moment during each insert, so they are read again. */
+  /**
+   * How often changed row counts are read again before a partition is compared, because they also
+   * differ briefly during each insert.
+   */
   private static final int MAX_REREADS = 2;
 
   private static final Duration REREAD_DELAY = Duration.ofMillis(150);
 
-  /** The partition that was compared longest ago comes first. */
+  /**
+   * Selects each monthly partition's row counts, and whether they have changed since its last
+   * comparison. The partition that was compared longest ago comes first.
+   */
   private static final String PARTITIONS =
       """
       SELECT month, parts.events AS event_rows, parts.keys AS key_rows, parts.deleted AS last_delete,
@@ -66,17 +72,20 @@ public final class LossDetector {
       Instant readAt) {}
 
   private final ClickHouseClient clickHouse;
-  private final EventKeys keys;
-  private final DetachedParts detachedParts;
+  private final EventKeyStore keys;
+  private final DetachedPartTracker detachedParts;
 
-  /** Creates a detector. All methods but {@link #findReadOnly} need the writer's client. */
+  /** Creates a detector. All methods except {@link #findReadOnly} need the writer's client. */
   public LossDetector(ClickHouseClient clickHouse) {
     this.clickHouse = clickHouse.withTimeout(STATEMENT_TIMEOUT);
-    this.keys = new EventKeys(this.clickHouse);
-    this.detachedParts = new DetachedParts(clickHouse);
+    this.keys = new EventKeyStore(this.clickHouse);
+    this.detachedParts = new DetachedPartTracker(clickHouse);
   }
 
-  /** Compares the partitions that may have lost rows, and at most one that is due after a day. */
+  /**
+   * Compares the partitions that may have lost rows, plus at most one that has not been compared
+   * for a day.
+   */
   public StoredLosses check() {
     List<Partition> partitions = partitions();
     Set<Long> months = months(partitions, Partition::hasChanged);
@@ -93,7 +102,10 @@ public final class LossDetector {
     return checkMonths(allMonths());
   }
 
-  /** Like {@link #checkAll}, for the auditor. It stores nothing, and looks for no detached part. */
+  /**
+   * Like {@link #checkAll}, but for the read-only auditor user. It stores nothing, and does not
+   * look for detached parts.
+   */
   public StoredLosses findReadOnly() {
     StoredLosses stored = StoredLosses.read(clickHouse);
     List<Difference> losses =
@@ -107,8 +119,8 @@ public final class LossDetector {
   }
 
   /**
-   * Accepts all open losses, and returns them. A further loss is reported again. The hourly tables
-   * still count the lost events until a recovery has recomputed them.
+   * Accepts all open losses and returns them. Later losses are still reported. The hourly tables
+   * keep counting the lost events until a recovery recomputes them.
    */
   public StoredLosses accept() {
     StoredLosses open = checkAll();
@@ -131,12 +143,15 @@ public final class LossDetector {
     return StoredLosses.read(clickHouse);
   }
 
-  /** Returns the months that have unrecorded events. */
+  /**
+   * Compares the months with their keys, stores the results, and returns the months that have
+   * events without a key.
+   */
   private Set<Long> compareAndStore(Set<Long> months) {
     if (months.isEmpty()) {
       return Set.of();
     }
-    // The row counts come first, so that a loss during the comparison shows as a change.
+    // Read the row counts first, so that the next check notices a loss during this comparison.
     List<Partition> partitions =
         partitions().stream().filter(partition -> months.contains(partition.month())).toList();
     Map<Long, Difference> differences = new HashMap<>();

@@ -14,7 +14,7 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** The comparison against logs and rows that were written by hand. */
+/** Tests the comparison with hand-written records and rows. */
 class AuditComparisonTest {
 
   private static final OffsetRanges OFFSETS =
@@ -36,7 +36,7 @@ class AuditComparisonTest {
     rowOf(0, 10, "a");
     rowOf(0, 11, "b");
     rowOf(1, 0, "c");
-    assertThat(comparison.findings()).isEqualTo(new Findings(3, 0, 0, 3, 0, 0, 0, 0, 0, 0));
+    assertThat(comparison.findings()).isEqualTo(new EventFindings(3, 0, 0, 3, 0, 0, 0, 0, 0, 0));
     assertThat(comparison.examples()).isEmpty();
   }
 
@@ -55,7 +55,7 @@ class AuditComparisonTest {
     record(0, 10, "a");
     rowOf(0, 10, "a");
     rowOf(0, 10, "x");
-    Findings findings = comparison.findings();
+    EventFindings findings = comparison.findings();
     assertThat(findings.invented()).isEqualTo(1);
     assertThat(findings.payloadMismatch()).as("counted once, as what it is").isZero();
     assertThat(fields()).containsExactly("invented");
@@ -73,7 +73,7 @@ class AuditComparisonTest {
     record(0, 10, "a");
     rowOf(0, 10, "a");
     rowOf(0, 10, "a");
-    Findings findings = comparison.findings();
+    EventFindings findings = comparison.findings();
     assertThat(findings.duplicates()).isEqualTo(1);
     assertThat(findings.physicalDuplicates()).isEqualTo(1);
     assertThat(fields()).containsExactly("duplicates");
@@ -94,21 +94,21 @@ class AuditComparisonTest {
     for (String id : List.of("a", "a", "b", "b")) {
       comparison.rowOutsideRange(row(0, 3, id, hash(id), false));
     }
-    assertThat(comparison.findings()).isEqualTo(new Findings(1, 1, 0, 0, 0, 0, 0, 0, 0, 0));
+    assertThat(comparison.findings()).isEqualTo(new EventFindings(1, 1, 0, 0, 0, 0, 0, 0, 0, 0));
   }
 
   @Test
   void aRejectMayHaveAnIdentityOfAnyLength() {
     comparison.undecodableRecord(0, 10);
     comparison.reject(0, 10, "é".repeat(100_000), "missing_header");
-    assertThat(comparison.findings()).isEqualTo(new Findings(1, 1, 0, 0, 0, 0, 0, 0, 0, 0));
+    assertThat(comparison.findings()).isEqualTo(new EventFindings(1, 1, 0, 0, 0, 0, 0, 0, 0, 0));
   }
 
   @Test
   void aRowWhoseFirstRecordHasExpiredIsNotLost() {
     record(0, 10, "a");
     comparison.rowOutsideRange(row(0, 3, "a", hash("a"), false));
-    assertThat(comparison.findings()).isEqualTo(new Findings(1, 0, 0, 0, 0, 0, 0, 0, 0, 0));
+    assertThat(comparison.findings()).isEqualTo(new EventFindings(1, 0, 0, 0, 0, 0, 0, 0, 0, 0));
   }
 
   @Test
@@ -156,7 +156,7 @@ class AuditComparisonTest {
     record(0, 10, "a");
     rowOf(0, 10, "a");
     comparison.physicalRow(row(0, 10, "a", hash("changed"), false));
-    Findings findings = comparison.findings();
+    EventFindings findings = comparison.findings();
     assertThat(findings.payloadMismatch()).isEqualTo(1);
     assertThat(findings.physicalDuplicates()).isEqualTo(1);
     assertThat(findings.duplicates()).isZero();
@@ -177,7 +177,7 @@ class AuditComparisonTest {
   void aRejectIsNoLossAndNoRow() {
     record(0, 10, "a");
     comparison.reject(0, 10, "acme:github:a", "unreadable_payload");
-    assertThat(comparison.findings()).isEqualTo(new Findings(1, 1, 0, 0, 0, 0, 0, 0, 0, 0));
+    assertThat(comparison.findings()).isEqualTo(new EventFindings(1, 1, 0, 0, 0, 0, 0, 0, 0, 0));
   }
 
   @Test
@@ -201,7 +201,7 @@ class AuditComparisonTest {
     comparison.reject(0, 10, "::", "content_hash_mismatch");
     comparison.undecodableRecord(0, 11);
     comparison.reject(0, 11, "::", "missing_header");
-    assertThat(comparison.findings()).isEqualTo(new Findings(2, 2, 0, 0, 0, 0, 0, 0, 0, 0));
+    assertThat(comparison.findings()).isEqualTo(new EventFindings(2, 2, 0, 0, 0, 0, 0, 0, 0, 0));
   }
 
   @Test
@@ -216,7 +216,7 @@ class AuditComparisonTest {
     record(0, 10, "a");
     record(0, 11, "a");
     comparison.reject(0, 11, "acme:github:a", "identity_conflict");
-    Findings findings = comparison.findings();
+    EventFindings findings = comparison.findings();
     assertThat(findings.lost()).isEqualTo(1);
     assertThat(findings.rejected()).isEqualTo(1);
   }
@@ -226,7 +226,7 @@ class AuditComparisonTest {
     record(0, 10, "a");
     rowOf(0, 10, "a");
     comparison.reject(0, 10, "acme:github:a", "window_expired");
-    assertThat(comparison.findings()).isEqualTo(new Findings(1, 0, 0, 1, 0, 0, 0, 0, 0, 1));
+    assertThat(comparison.findings()).isEqualTo(new EventFindings(1, 0, 0, 1, 0, 0, 0, 0, 0, 1));
     assertThat(fields()).containsExactly("expired");
   }
 
@@ -244,7 +244,7 @@ class AuditComparisonTest {
     rowOf(0, 9, "older");
     rowOf(0, 20, "newer");
     comparison.reject(0, 20, "acme:github:z", "malformed_body");
-    assertThat(comparison.findings()).isEqualTo(new Findings(1, 0, 0, 1, 0, 0, 0, 0, 0, 0));
+    assertThat(comparison.findings()).isEqualTo(new EventFindings(1, 0, 0, 1, 0, 0, 0, 0, 0, 0));
   }
 
   @Test
@@ -269,7 +269,7 @@ class AuditComparisonTest {
 
   @Test
   void anEmptyLogIsReportedAsNothingAccepted() {
-    assertThat(comparison.findings()).isEqualTo(new Findings(0, 0, 0, 0, 0, 0, 0, 0, 0, 0));
+    assertThat(comparison.findings()).isEqualTo(new EventFindings(0, 0, 0, 0, 0, 0, 0, 0, 0, 0));
   }
 
   private void record(int partition, long offset, String eventId) {

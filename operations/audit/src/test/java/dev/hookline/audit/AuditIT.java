@@ -27,7 +27,7 @@ class AuditIT extends AuditedLog {
             + " FROM numbers(7)");
     writeAgain("'b'", "'earlier' AS topic_id, 2 AS version, 2 AS kafka_offset");
     run("OPTIMIZE TABLE normalized_events FINAL");
-    Findings findings = audit(TIMEOUT).findings();
+    EventFindings findings = audit(TIMEOUT).findings();
     assertThat(List.of(findings.lost(), findings.invented(), findings.payloadMismatch()))
         .containsOnly(0L);
   }
@@ -224,7 +224,7 @@ class AuditIT extends AuditedLog {
             Optional.empty(),
             new OffsetRanges(Map.of(0, new OffsetRanges.Range(0, 9))),
             AuditReport.Coverage.NONE,
-            new Findings(9, 0, 0, 8, 1, 0, 0, 0, 0, 0),
+            new EventFindings(9, 0, 0, 8, 1, 0, 0, 0, 0, 0),
             new AuditReport.Aggregates(1, 2, 0),
             new AuditReport.Aggregates(3, 0, 0),
             new AuditReport.Objects(4, 0, 5),

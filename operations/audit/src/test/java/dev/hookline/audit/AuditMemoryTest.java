@@ -34,7 +34,8 @@ class AuditMemoryTest {
   @Test
   void theMemoryDoesNotGrowWithTheRecordsAndAKillLeavesNoFile() {
     long each = RECORDS / 4;
-    Findings expected = new Findings(3 * each + 1, each, 0, 2 * each, each + 1, each, 0, 0, 0, 0);
+    EventFindings expected =
+        new EventFindings(3 * each + 1, each, 0, 2 * each, each + 1, each, 0, 0, 0, 0);
     assertThat(compare("unlimited").text()).endsWith(expected.toString());
     assertThat(directory).isEmptyDirectory();
   }
@@ -64,14 +65,20 @@ class AuditMemoryTest {
             Child.class.getName()));
   }
 
-  /** Each jar that the JVM searches in vain keeps its index in the heap. */
+  /**
+   * Returns the class path with our own classes first, because every jar that the JVM has to search
+   * keeps its index in the heap.
+   */
   private static String ownClassesFirst() {
     return Stream.of(System.getProperty("java.class.path").split(":", -1))
         .sorted(Comparator.comparing(entry -> !entry.contains("/target/")))
         .collect(Collectors.joining(":"));
   }
 
-  /** A quarter each is stored, rejected, lost beside an invented row, and one redelivered event. */
+  /**
+   * The child JVM. A quarter of its records are stored, a quarter are rejected, a quarter are lost
+   * while an invented row exists, and a quarter are redeliveries of one event.
+   */
   public static final class Child {
     private Child() {}
 
@@ -88,7 +95,7 @@ class AuditMemoryTest {
         comparison.row(row("invented", offset + 2));
       }
       System.out.println(comparison.findings());
-      // Ends as a kill does, with open files.
+      // Exit with open files, as if the process were killed.
       new AuditComparison(offsets).record(0, 0, record("open"));
       Runtime.getRuntime().halt(0);
     }

@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Test;
 
 class AuditReportTest {
 
-  private static final Findings CLEAN = new Findings(3, 1, 1, 2, 0, 0, 0, 0, 0, 0);
-  private static final Findings DUPLICATES = new Findings(3, 1, 1, 2, 0, 0, 0, 0, 4, 0);
+  private static final EventFindings CLEAN = new EventFindings(3, 1, 1, 2, 0, 0, 0, 0, 0, 0);
+  private static final EventFindings DUPLICATES = new EventFindings(3, 1, 1, 2, 0, 0, 0, 0, 4, 0);
   private static final AuditReport.Aggregates NO_VIEW = new AuditReport.Aggregates(0, 0, 0);
 
   @Test
@@ -64,24 +64,25 @@ class AuditReportTest {
 
   @Test
   void anAuditThatComparedNothingDoesNotPass() {
-    AuditReport empty = report(true, new Findings(0, 0, 0, 0, 0, 0, 0, 0, 0, 0), 0);
+    AuditReport empty = report(true, new EventFindings(0, 0, 0, 0, 0, 0, 0, 0, 0, 0), 0);
     assertThat(empty.verdict()).isEqualTo(AuditReport.Verdict.NOTHING_COMPARED);
     assertThat(empty.passed()).isFalse();
-    assertThat(report(true, new Findings(0, 0, 0, 1, 0, 1, 0, 0, 0, 0), 0).verdict())
+    assertThat(report(true, new EventFindings(0, 0, 0, 1, 0, 1, 0, 0, 0, 0), 0).verdict())
         .isEqualTo(AuditReport.Verdict.FAILED);
   }
 
   @Test
   void eachCountThatMustBeZeroFailsTheAudit() {
-    assertThat(failedFields(new Findings(3, 0, 0, 2, 1, 0, 0, 0, 0, 0), 0)).containsExactly("lost");
-    assertThat(failedFields(new Findings(3, 0, 0, 2, 0, 1, 0, 0, 0, 0), 0))
+    assertThat(failedFields(new EventFindings(3, 0, 0, 2, 1, 0, 0, 0, 0, 0), 0))
+        .containsExactly("lost");
+    assertThat(failedFields(new EventFindings(3, 0, 0, 2, 0, 1, 0, 0, 0, 0), 0))
         .containsExactly("invented");
-    assertThat(failedFields(new Findings(3, 0, 0, 2, 0, 0, 1, 0, 0, 0), 0))
+    assertThat(failedFields(new EventFindings(3, 0, 0, 2, 0, 0, 1, 0, 0, 0), 0))
         .containsExactly("duplicates");
-    assertThat(failedFields(new Findings(3, 0, 0, 2, 0, 0, 0, 1, 0, 0), 0))
+    assertThat(failedFields(new EventFindings(3, 0, 0, 2, 0, 0, 0, 1, 0, 0), 0))
         .containsExactly("payload_mismatch");
     assertThat(failedFields(DUPLICATES, 0)).containsExactly("physical_duplicates");
-    assertThat(failedFields(new Findings(3, 0, 0, 2, 0, 0, 0, 0, 0, 1), 0))
+    assertThat(failedFields(new EventFindings(3, 0, 0, 2, 0, 0, 0, 0, 0, 1), 0))
         .containsExactly("expired");
     assertThat(failedFields(CLEAN, 1)).containsExactly("aggregate_difference");
     assertThat(report(true, CLEAN, 0, new AuditReport.Aggregates(5, 0, 1)).failedFields())
@@ -94,24 +95,24 @@ class AuditReportTest {
         .containsExactly("object_difference");
   }
 
-  private static List<String> failedFields(Findings findings, long differing) {
+  private static List<String> failedFields(EventFindings findings, long differing) {
     AuditReport report = report(true, findings, differing);
     assertThat(report.passed()).isFalse();
     return report.failedFields();
   }
 
-  private static AuditReport report(boolean settled, Findings findings, long differing) {
+  private static AuditReport report(boolean settled, EventFindings findings, long differing) {
     return report(settled, findings, differing, NO_VIEW);
   }
 
   private static AuditReport report(
-      boolean settled, Findings findings, long differing, AuditReport.Aggregates views) {
+      boolean settled, EventFindings findings, long differing, AuditReport.Aggregates views) {
     return report(settled, findings, differing, views, 0);
   }
 
   private static AuditReport report(
       boolean settled,
-      Findings findings,
+      EventFindings findings,
       long differing,
       AuditReport.Aggregates views,
       long differingObjects) {

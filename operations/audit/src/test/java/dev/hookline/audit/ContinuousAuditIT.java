@@ -15,7 +15,7 @@ import dev.hookline.tables.TableProgress;
 import dev.hookline.tables.TableUpdater;
 import dev.hookline.tables.UserTableMigrator;
 import dev.hookline.tables.Watermark;
-import dev.hookline.testsupport.proxy.RowCountingProxy;
+import dev.hookline.testsupport.proxy.ClickHouseProxy;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,7 +30,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 class ContinuousAuditIT extends AuditedLog {
 
-  /** {@code -Daudit.events=1000000} measures at 1 and 10 million. */
+  /**
+   * The number of events in the small history. With {@code -Daudit.events=1000000}, the test
+   * measures at 1 and 10 million.
+   */
   private static final long SMALL_HISTORY = Long.getLong("audit.events", 50_000);
 
   private static final Duration NEVER_DUE = Duration.ofDays(1);
@@ -203,7 +206,7 @@ class ContinuousAuditIT extends AuditedLog {
     assertThat(status().figures())
         .containsEntry(Figure.AUDIT_OK, 1.0)
         .containsEntry(Figure.AUDIT_LOST, 0.0);
-    assertThat(AuditPosition.read(writer()).ends()).containsEntry(0, 5L);
+    assertThat(AuditedOffsets.read(writer()).ends()).containsEntry(0, 5L);
   }
 
   @Test
@@ -232,7 +235,7 @@ class ContinuousAuditIT extends AuditedLog {
       assertThat(report.findings().lost()).isOne();
       assertThat(report.findings().invented()).isOne();
 
-      // As a recovery leaves the rows.
+      // Put the rows into the state that a recovery leaves.
       run(
           "ALTER TABLE normalized_events UPDATE topic_id = '@truncated' WHERE event_id = 'truncated' SETTINGS mutations_sync = 2");
       writeAgain("'truncated'", "'c' AS event_id, '' AS topic_id");
@@ -259,7 +262,7 @@ class ContinuousAuditIT extends AuditedLog {
               "view_difference",
               "object_difference");
     }
-    assertThat(AuditPosition.read(writer()).ends()).isEmpty();
+    assertThat(AuditedOffsets.read(writer()).ends()).isEmpty();
     assertThat(Completeness.of(status()).title()).isEqualTo("Audit failed");
   }
 
@@ -287,7 +290,7 @@ class ContinuousAuditIT extends AuditedLog {
 
       commit(5, 2);
       assertThat(audit.poll().orElseThrow().passed()).isTrue();
-      assertThat(AuditPosition.read(writer()).ends()).containsEntry(0, 5L);
+      assertThat(AuditedOffsets.read(writer()).ends()).containsEntry(0, 5L);
       assertThat(status().figures().get(Figure.COMPLETE_AGE_SECONDS)).isBetween(0.0, 600.0);
       assertThat(audit.poll()).as("the interval applies again").isEmpty();
     }
@@ -334,10 +337,10 @@ class ContinuousAuditIT extends AuditedLog {
     }
 
     assertThat(status().figures()).containsEntry(Figure.AUDIT_LOST, 1.0);
-    assertThat(AuditPosition.read(writer()).ends()).containsEntry(0, 2L);
+    assertThat(AuditedOffsets.read(writer()).ends()).containsEntry(0, 2L);
   }
 
-  /** Leaves the audits as clocks that were ahead would have. */
+  /** Adds audits that are dated two days ahead, as if the clocks had been wrong. */
   private static void dateTheAuditsTwoDaysAhead() {
     run(
         """
@@ -399,7 +402,7 @@ class ContinuousAuditIT extends AuditedLog {
     new LossDetector(writer()).checkAll(); // The daily comparison is not due.
     run("TRUNCATE TABLE audits");
     EmbeddedClickHouse server = STACK.clickHouse();
-    try (RowCountingProxy proxy = new RowCountingProxy(server.httpUrl())) {
+    try (ClickHouseProxy proxy = new ClickHouseProxy(server.httpUrl())) {
       ClickHouseClient counted =
           new ClickHouseClient(
               proxy.address(), EmbeddedClickHouse.WRITER, server.writerPassword(), DATABASE);

@@ -1,42 +1,47 @@
 package dev.hookline.reconciler;
 
 import dev.hookline.clients.HooklineException;
+import dev.hookline.clients.Sleeper;
+import dev.hookline.clients.flink.FlinkClient;
+import dev.hookline.clients.kafka.KafkaConfig;
 import dev.hookline.clients.progress.JobBarrier;
 import dev.hookline.outbox.Outbox;
 import dev.hookline.outbox.OutboxConfig;
 import dev.hookline.outbox.OutboxDatabase;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Consumer;
 
-/** Waits for the accepted events in Kafka, and fails while the outbox has any. */
-public final class AcceptedEventsWait implements JobWait {
+/**
+ * Waits until every event that the gateway has accepted is stored in ClickHouse. An import or a
+ * reconciler would otherwise take an event in flight for missing, and send it again.
+ */
+public interface AcceptedEventsWait {
 
-  /** How long the callers give the job to catch up. */
-  public static final Duration TIMEOUT = Duration.ofMinutes(5);
+  /** Returns once the events are stored, or else throws a {@link HooklineException}. */
+  void await() throws InterruptedException;
 
-  private final OutboxConfig outbox;
-  private final JobBarrier job;
-
-  /** Prepares the wait. The outbox is skipped if it has no URL. */
-  public AcceptedEventsWait(OutboxConfig outbox, JobBarrier job) {
-    this.outbox = outbox;
-    this.job = job;
-  }
-
-  @Override
-  public void await() throws InterruptedException {
-    if (outbox.url().isPresent()) {
-      try (OutboxDatabase database = new OutboxDatabase(outbox)) {
-        if (new Outbox(database).hasEvents()) {
-          throw HooklineException.error(
-              "accepted events still wait for Kafka; try again when 'hookline outbox list --to webhook-events' is empty");
+  /**
+   * Returns a wait that gives the job five minutes to catch up with Kafka. The wait fails at once
+   * if an outbox is configured and still holds events.
+   */
+  static AcceptedEventsWait of(
+      OutboxConfig outbox, KafkaConfig kafka, FlinkClient flink, Consumer<String> progress) {
+    return () -> {
+      if (outbox.url().isPresent()) {
+        try (OutboxDatabase database = new OutboxDatabase(outbox)) {
+          if (new Outbox(database).hasEvents()) {
+            throw HooklineException.error(
+                "accepted events still wait for Kafka; try again when 'hookline outbox list --to webhook-events' is empty");
+          }
         }
       }
-    }
-    Optional<String> behind = job.await();
-    if (behind.isPresent()) {
-      throw HooklineException.error(
-          "the job is behind, " + behind.get() + "; run 'hookline status'");
-    }
+      Optional<String> behind =
+          JobBarrier.of(kafka, flink, Duration.ofMinutes(5), Sleeper.SYSTEM, progress).await();
+      if (behind.isPresent()) {
+        throw HooklineException.error(
+            "the job is behind, " + behind.get() + "; run 'hookline status'");
+      }
+    };
   }
 }

@@ -11,12 +11,12 @@ import java.time.Instant;
 /**
  * All attempts of GitHub to deliver one event to one hook.
  *
- * @param eventId the event's id
+ * @param eventId GitHub's GUID of the delivery
  * @param attemptId the id of the newest attempt
  * @param eventType such as {@code push}
  * @param deliveredAt time of the oldest attempt
  * @param last time of the newest attempt
- * @param attempts their number
+ * @param attempts the number of attempts
  * @param acknowledged whether any attempt got a 2xx
  */
 record GitHubDelivery(
@@ -27,8 +27,11 @@ record GitHubDelivery(
     Instant last,
     int attempts,
     boolean acknowledged)
-    implements HookLog.Entry {
-  /** GitHub's lists lag, and a throttled delivery is only delayed. */
+    implements HookStateStore.Entry {
+  /**
+   * How old a delivery must be before it can count as missed. GitHub's lists lag, and a throttled
+   * delivery may still arrive.
+   */
   static final Duration GRACE = Duration.ofMinutes(10);
 
   private static final int MAX_DOUBLINGS = 5;
@@ -56,7 +59,10 @@ record GitHubDelivery(
         acknowledged || older.acknowledged);
   }
 
-  /** Returns whether the last attempt is 10, 20, 40 … minutes old. */
+  /**
+   * Returns whether the exponential backoff (10, 20, 40 … minutes) since the last attempt has
+   * elapsed.
+   */
   boolean isDue(Instant now) {
     return last.plus(GRACE.multipliedBy(1L << Math.min(attempts - 1, MAX_DOUBLINGS))).isBefore(now);
   }

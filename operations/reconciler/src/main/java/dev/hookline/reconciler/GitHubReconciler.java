@@ -22,11 +22,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Reconciles an organisation's hooks at GitHub once. A redelivery keeps its id, so a redundant
- * redelivery is deduplicated.
+ * Finds the deliveries of an organisation's GitHub hooks that never arrived, and asks GitHub to
+ * redeliver them. An instance is for one run. A redelivery keeps its id, so a redundant redelivery
+ * is deduplicated.
  */
 public final class GitHubReconciler {
-  /** For entries that GitHub lists late, and for clock skew. */
+  /** How far a run overlaps the previous run, to allow for late entries and clock skew. */
   private static final Duration OVERLAP = Duration.ofHours(1);
 
   /** GitHub recommends this delay between two POSTs. */
@@ -43,7 +44,6 @@ public final class GitHubReconciler {
   private final Set<String> redelivered = new HashSet<>();
   private long compared;
 
-  /** Prepares one run. */
   public GitHubReconciler(GitHubApi api, String org, ClickHouseClient writer, Sleeper sleeper) {
     this.api = api;
     this.org = org;
@@ -54,13 +54,13 @@ public final class GitHubReconciler {
   /**
    * Finds missed deliveries and requests their redelivery, without waiting for them.
    *
-   * @param repositories whose own hooks are always checked
+   * @param repositories the repositories whose own hooks are always checked
    */
   public ReconcileResult run(List<String> repositories) {
     for (GitHubHook hook : GitHubHook.find(api, org, repositories, problems::add)) {
       try {
-        HookLog log = new HookLog(writer, org, GitHubProvider.NAME, hook.name());
-        redeliver(hook, log, compare(hook, log));
+        HookStateStore state = new HookStateStore(writer, org, GitHubProvider.NAME, hook.name());
+        redeliver(hook, state, compare(hook, state));
       } catch (ApiException e) {
         problems.add("hook " + hook.name() + ": " + e.getMessage());
       }
@@ -68,12 +68,13 @@ public final class GitHubReconciler {
     return new ReconcileResult(compared, redelivered.size(), problems);
   }
 
-  /** Records and returns the deliveries that have no event. */
-  private List<GitHubDelivery> compare(GitHubHook hook, HookLog log) {
+  /** Compares GitHub's list with the stored events, and records and returns missed deliveries. */
+  private List<GitHubDelivery> compare(GitHubHook hook, HookStateStore state) {
     Instant until = api.now().minus(GitHubDelivery.GRACE);
     Instant keptFrom = api.now().minus(api.deliveryRetention());
-    Optional<HookLog.Check> lastCheck = log.resume(keptFrom, problems::add);
-    Instant from = lastCheck.map(HookLog.Check::completeUntil).orElse(keptFrom).minus(OVERLAP);
+    Optional<HookStateStore.Check> lastCheck = state.resume(keptFrom, problems::add);
+    Instant from =
+        lastCheck.map(HookStateStore.Check::completeUntil).orElse(keptFrom).minus(OVERLAP);
     Map<String, GitHubDelivery> listed = new HashMap<>();
     api.list(hook.path() + "/deliveries")
         .takeWhile(attempt -> !ApiFields.time(attempt, "/delivered_at").isBefore(from))
@@ -86,22 +87,22 @@ public final class GitHubReconciler {
         .forEach(attempt -> listed.merge(attempt.eventId(), attempt, GitHubDelivery::withOlder));
     listed.values().removeIf(delivery -> delivery.deliveredAt().isAfter(until));
     compared += listed.size();
-    log.forEachReceivedSince(from.minus(OVERLAP), listed::remove);
-    // The check comes last: without its missed deliveries it would report the period as complete.
-    log.add("found", listed.values());
-    log.addCheck(
+    state.forEachReceivedSince(from.minus(OVERLAP), listed::remove);
+    // Records the missed deliveries before the check, which alone would mark the period complete.
+    state.add("found", listed.values());
+    state.addCheck(
         lastCheck
-            .map(HookLog.Check::from)
+            .map(HookStateStore.Check::from)
             .orElse(Collections.max(List.of(keptFrom, hook.createdAt()))),
         until,
         keptFrom);
-    return log.missingSince(Instant.EPOCH).stream()
+    return state.missingSince(Instant.EPOCH).stream()
         .map(listed::get)
         .filter(Objects::nonNull)
         .toList();
   }
 
-  private void redeliver(GitHubHook hook, HookLog log, List<GitHubDelivery> missing) {
+  private void redeliver(GitHubHook hook, HookStateStore state, List<GitHubDelivery> missing) {
     if (missing.isEmpty()) {
       return;
     }
@@ -123,7 +124,7 @@ public final class GitHubReconciler {
         continue;
       }
       try {
-        redeliver(hook.path() + "/deliveries/" + delivery.attemptId(), delivery, imported, log);
+        redeliver(hook.path() + "/deliveries/" + delivery.attemptId(), delivery, imported, state);
         consecutiveErrors = 0;
       } catch (ApiException e) {
         // A delivery that has just expired must not block the remaining deliveries.
@@ -136,13 +137,13 @@ public final class GitHubReconciler {
   }
 
   private void redeliver(
-      String path, GitHubDelivery delivery, EventKeyMatcher imported, HookLog log) {
+      String path, GitHubDelivery delivery, EventKeyMatcher imported, HookStateStore state) {
     if (wasImported(path, delivery.eventType(), imported)) {
-      log.add("arrived", List.of(delivery));
+      state.add("arrived", List.of(delivery));
     } else {
       api.post(path + "/attempts");
       redelivered.add(delivery.eventId());
-      log.add("redelivered", List.of(delivery));
+      state.add("redelivered", List.of(delivery));
       sleeper.sleepOrFail(REDELIVERY_DELAY);
     }
   }

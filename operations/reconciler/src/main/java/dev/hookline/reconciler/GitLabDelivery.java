@@ -17,8 +17,8 @@ import java.time.Instant;
  * An entry in the event log of a GitLab webhook. The log redacts email addresses, so its body does
  * not have the hash of the delivered body.
  *
- * @param eventId the id in the gateway's response; without a response, the id of the recovered
- *     event, which is equal for all hooks
+ * @param eventId the event id in the gateway's response; if the gateway did not acknowledge the
+ *     delivery, an id derived from the body, which is the same for all hooks
  * @param deliveryId the Idempotency-Key; empty before GitLab 17.4
  * @param eventType empty if the log has no usable body, because of its size or a custom template
  * @param deliveredAt when the request began
@@ -33,7 +33,7 @@ record GitLabDelivery(
     boolean acknowledged,
     boolean failed,
     JsonNode body)
-    implements HookLog.Entry {
+    implements HookStateStore.Entry {
   private static final ObjectMapper JSON = new ObjectMapper();
 
   static GitLabDelivery of(JsonNode entry) {
@@ -68,7 +68,7 @@ record GitLabDelivery(
         parse(payload));
   }
 
-  /** Returns the logged body, with the time of the original delivery. */
+  /** Builds a delivery for the gateway from the logged body and the original delivery time. */
   OutgoingDelivery recovered(String org) {
     JsonNode dated = ApiFields.copy(body).put(GitLabProvider.DELIVERED_AT, deliveredAt.toString());
     byte[] bytes = dated.toString().getBytes(UTF_8);

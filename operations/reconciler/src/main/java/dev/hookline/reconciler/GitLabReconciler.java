@@ -17,11 +17,12 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Reconciles the hooks of a GitLab group once. It sends the logged bodies to the gateway itself.
- * GitLab resends only five deliveries a minute, and a resent push would get the wrong time.
+ * Finds the deliveries of a GitLab group's hooks that never arrived, and sends their logged bodies
+ * to the gateway. An instance is for one run. It does not ask GitLab to resend, because GitLab
+ * resends only five deliveries a minute, and a resent push would get the wrong time.
  */
 public final class GitLabReconciler {
-  /** For entries that GitLab logs out of order. */
+  /** How far a run overlaps the previous run, to allow for entries that are logged out of order. */
   private static final Duration OVERLAP = Duration.ofMinutes(5);
 
   /** How long after an event its delivery may begin. */
@@ -38,7 +39,8 @@ public final class GitLabReconciler {
   /**
    * Prepares one run.
    *
-   * @param gateway blocks until the gateway has accepted a delivery; false if it refuses the body
+   * @param gateway sends a delivery and blocks until the gateway accepts it; returns false if the
+   *     gateway refuses the body
    */
   public GitLabReconciler(
       GitLabApi api, String org, ClickHouseClient writer, Predicate<OutgoingDelivery> gateway) {
@@ -51,10 +53,11 @@ public final class GitLabReconciler {
   /**
    * Finds missed deliveries and sends them.
    *
-   * @param projects whose own hooks are always checked
+   * @param projects the projects whose own hooks are always checked
    * @param job is awaited first, because a delivery that timed out may still be in Kafka
    */
-  public ReconcileResult run(List<String> projects, JobWait job) throws InterruptedException {
+  public ReconcileResult run(List<String> projects, AcceptedEventsWait job)
+      throws InterruptedException {
     ping();
     Instant until = api.now().minus(GitHubDelivery.GRACE);
     job.await();
@@ -73,14 +76,14 @@ public final class GitLabReconciler {
   }
 
   /**
-   * Sends the missed deliveries of all events that an import may send. Once they are stored, the
-   * import skips these events, so it cannot collide with a reconciler of any process: that one
-   * could only repeat a delivery under the same id.
+   * Sends the missed deliveries of all events that a following import would cover. Once those are
+   * stored, the import skips their events. The import then cannot duplicate the work of a
+   * concurrent reconciler, which could only repeat a delivery under the same id.
    *
    * @param cutoff the import leaves out events from this time on
    * @throws ApiException if a hook's log cannot be read now, but may be later
    */
-  public void runBeforeImport(Instant cutoff, JobWait job) throws InterruptedException {
+  public void runBeforeImport(Instant cutoff, AcceptedEventsWait job) throws InterruptedException {
     job.await();
     for (GitLabHook hook : GitLabHook.find(api, org, List.of(), problems::add)) {
       GitHubHook.catchPermanentError(
@@ -88,25 +91,25 @@ public final class GitLabReconciler {
     }
   }
 
-  /** Reads GitLab's time, and ends the run if GitLab is down. */
+  /** Sends a cheap request, which updates GitLab's time and throws if GitLab is down. */
   private void ping() {
     api.get(api.group() + "?with_projects=false");
   }
 
   private void reconcile(GitLabHook hook, Instant until) {
-    HookLog log = new HookLog(writer, org, GitLabProvider.NAME, hook.name());
+    HookStateStore state = new HookStateStore(writer, org, GitLabProvider.NAME, hook.name());
     Instant keptFrom = api.now().minus(api.deliveryRetention());
-    Optional<HookLog.Check> lastCheck = log.resume(keptFrom, problems::add);
+    Optional<HookStateStore.Check> lastCheck = state.resume(keptFrom, problems::add);
     // A check is written after its deliveries were sent, so earlier entries are not needed again.
-    Instant since = lastCheck.map(HookLog.Check::until).orElse(keptFrom).minus(OVERLAP);
+    Instant since = lastCheck.map(HookStateStore.Check::until).orElse(keptFrom).minus(OVERLAP);
     GitLabEventLog events = new GitLabEventLog(api, hook, since);
     for (var batch = events.nextBatch(); !batch.isEmpty(); batch = events.nextBatch()) {
       batch.removeIf(delivery -> delivery.deliveredAt().isAfter(until));
       if (!batch.isEmpty()) {
-        recover(log, batch);
+        recover(state, batch);
       }
     }
-    reportUnrecovered(log, keptFrom);
+    reportUnrecovered(state, keptFrom);
     if (hook.disabled()) {
       problems.add(
           "GitLab has disabled %s; send a test request in its settings. After 7 days, backfill the gap (docs/connect/providers.md#missed-deliveries)"
@@ -115,7 +118,7 @@ public final class GitLabReconciler {
     }
     Instant from =
         lastCheck
-            .map(HookLog.Check::from)
+            .map(HookStateStore.Check::from)
             .orElse(Collections.max(List.of(keptFrom, hook.createdAt())));
     Optional<GitLabEventLog.Gap> gap = events.gap();
     if (gap.isPresent() && gap.get().end().getEpochSecond() > from.getEpochSecond()) {
@@ -127,18 +130,19 @@ public final class GitLabReconciler {
     // GitLab may not have logged the newest deliveries yet.
     Instant checkedUntil = Collections.min(List.of(until, api.now().minus(GitHubDelivery.GRACE)));
     if (from.isBefore(checkedUntil)) {
-      log.addCheck(from, checkedUntil, keptFrom);
+      state.addCheck(from, checkedUntil, keptFrom);
     }
   }
 
-  private void recover(HookLog log, List<GitLabDelivery> batch) {
+  private void recover(HookStateStore state, List<GitLabDelivery> batch) {
     compared += batch.size();
     List<GitLabDelivery> missing = new GitLabArrivalChecker(writer, org).missing(batch);
     // A delivery that an earlier run could not send may have been resent by hand, with another id.
-    Set<String> arrived = new HashSet<>(log.missingSince(Instant.EPOCH));
+    Set<String> arrived = new HashSet<>(state.missingSince(Instant.EPOCH));
     missing.forEach(delivery -> arrived.remove(delivery.eventId()));
-    log.add("arrived", batch.stream().filter(entry -> arrived.contains(entry.eventId())).toList());
-    log.add("found", missing);
+    state.add(
+        "arrived", batch.stream().filter(entry -> arrived.contains(entry.eventId())).toList());
+    state.add("found", missing);
     for (GitLabDelivery delivery : missing) {
       if (!delivery.acknowledged()
           && !delivery.eventType().isEmpty()
@@ -147,17 +151,17 @@ public final class GitLabReconciler {
         sent.add(delivery.eventId());
       }
     }
-    log.add(
+    state.add(
         "redelivered", missing.stream().filter(entry -> sent.contains(entry.eventId())).toList());
   }
 
-  private void reportUnrecovered(HookLog log, Instant keptFrom) {
-    long count = log.missingSince(keptFrom).stream().filter(id -> !sent.contains(id)).count();
+  private void reportUnrecovered(HookStateStore state, Instant keptFrom) {
+    long count = state.missingSince(keptFrom).stream().filter(id -> !sent.contains(id)).count();
     if (count > 0) {
       problems.add(
           ("hook %s: %s deliveries are too large, have a custom template, or got a 2xx but are not stored;"
                   + " see v_missed_deliveries, and run 'hookline audit'")
-              .formatted(log.hook(), count));
+              .formatted(state.hook(), count));
     }
   }
 }

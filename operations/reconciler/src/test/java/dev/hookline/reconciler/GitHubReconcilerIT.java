@@ -10,7 +10,7 @@ import dev.hookline.reconciler.fake.ApiDescriptions;
 import dev.hookline.reconciler.fake.GitHubHooks;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.simulator.organisation.Webhook;
-import dev.hookline.testsupport.proxy.RowCountingProxy;
+import dev.hookline.testsupport.proxy.ClickHouseProxy;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class GitHubReconcilerIT extends ReconciledOrganisation {
   private GitHubApi client = api.client(line -> {});
 
-  /** A new event whose first attempt has this status. */
+  /** Creates an event whose first attempt has this status. */
   private Webhook deliver(int status, boolean stored) {
     shop.issue(ada, api.now(), "Bug");
     Webhook webhook = webhooks.get(webhooks.size() - 1);
@@ -160,7 +160,7 @@ class GitHubReconcilerIT extends ReconciledOrganisation {
     deliver(503, false);
     reconcileAfter(11);
 
-    try (RowCountingProxy proxy = new RowCountingProxy(STACK.clickHouse().httpUrl())) {
+    try (ClickHouseProxy proxy = new ClickHouseProxy(STACK.clickHouse().httpUrl())) {
       ClickHouseClient counted = MigratedDatabase.writerAt(proxy.address(), STACK.clickHouse());
       new GitHubReconciler(client, org, counted, api).run(List.of());
       assertThat(proxy.rowsRead()).isLessThan(50_000);

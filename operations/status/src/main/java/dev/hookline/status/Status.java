@@ -12,6 +12,9 @@ import dev.hookline.status.Observation.Measurement;
 import dev.hookline.status.Observation.RefusalWarning;
 import dev.hookline.status.Observation.ViewWarning;
 import dev.hookline.status.Observation.WorkerTasks;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.prometheusmetrics.PrometheusConfig;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -69,7 +72,7 @@ public final class Status {
     return all;
   }
 
-  /** Returns the same figures, formatted for display. */
+  /** Returns {@link #figuresByLabel} with the values formatted for display. */
   public Map<String, String> textsByLabel() {
     Map<String, String> texts = new TreeMap<>();
     figuresByLabel().forEach((label, value) -> texts.put(label, format(label, value)));
@@ -81,7 +84,7 @@ public final class Status {
     return format(figure.label(), figures.get(figure));
   }
 
-  /** A label ends with its unit, as the name of a Prometheus metric does. */
+  /** Formats a value according to the unit at the end of its label, such as {@code _seconds}. */
   private static String format(String label, double value) {
     if (label.endsWith("_timestamp_seconds")) {
       return Instant.ofEpochSecond((long) value).truncatedTo(ChronoUnit.MINUTES).toString();
@@ -102,12 +105,15 @@ public final class Status {
     return last(JobState.class).map(JobState::blockedTaskManager).orElse("");
   }
 
-  /** Returns how far the application has processed what the job wrote. */
+  /** Returns the application's progress in processing what the job has written. */
   public Snapshot application() {
     return last(Application.class).map(Application::progress).orElse(Snapshot.NONE);
   }
 
-  /** Returns one gateway's {@code /settings} with the refusals of all, or a missing node. */
+  /**
+   * Returns the {@code /settings} of one gateway, combined with the refusal counts of all gateways;
+   * a missing node if none has responded.
+   */
   public JsonNode gatewaySettings() {
     return last(GatewaySettings.class).map(GatewaySettings::json).orElse(MISSING).deepCopy();
   }
@@ -120,7 +126,7 @@ public final class Status {
     return last(WorkerTasks.class).map(WorkerTasks::json).orElse(MISSING).deepCopy();
   }
 
-  /** Returns one line for each source that worked and now gets only 401. */
+  /** Returns one line for each source that used to deliver events and now gets only 401. */
   public List<String> refusalWarnings() {
     return all(RefusalWarning.class).map(RefusalWarning::text).toList();
   }
@@ -138,7 +144,10 @@ public final class Status {
     return problems;
   }
 
-  /** Returns one line for each inexact view. It quotes no payload. */
+  /**
+   * Returns one line for each materialized view that may count rows twice or miss them. The lines
+   * quote no payload.
+   */
   public List<String> viewWarnings() {
     return all(ViewWarning.class).map(ViewWarning::text).toList();
   }
@@ -161,7 +170,7 @@ public final class Status {
 
   /**
    * Returns whether every known component is up, and no data is known to be missing or wrong. Redis
-   * only saves work, so it does not count. Data that only lags does not count either.
+   * is ignored, because it is only an optimization. Data that merely lags is still healthy.
    */
   public boolean isHealthy() {
     return components.keySet().stream()
@@ -185,15 +194,16 @@ public final class Status {
 
   /** Returns the components and figures in Prometheus's text format. */
   public String metrics() {
-    StringBuilder lines = new StringBuilder();
+    PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     components.forEach(
         (component, health) ->
-            lines.append(
-                "hookline_pipeline_up{component=\"%s\"} %s\n"
-                    .formatted(component.label(), health.isUp() ? 1 : 0)));
+            Gauge.builder("hookline.pipeline.up", () -> health.isUp() ? 1 : 0)
+                .tag("component", component.label())
+                .register(registry));
     figuresByLabel()
         .forEach(
-            (label, value) -> lines.append("hookline_pipeline_%s %s\n".formatted(label, value)));
-    return lines.toString();
+            (label, value) ->
+                Gauge.builder("hookline.pipeline." + label, () -> value).register(registry));
+    return registry.scrape();
   }
 }

@@ -74,7 +74,7 @@ class CompletenessTest {
 
     assertThat(Completeness.of(status).title()).isEqualTo(title);
     assertThat(status.metrics())
-        .contains("hookline_pipeline_up{component=\"" + component.label() + "\"} 0\n");
+        .contains("hookline_pipeline_up{component=\"" + component.label() + "\"} 0.0\n");
   }
 
   @ParameterizedTest

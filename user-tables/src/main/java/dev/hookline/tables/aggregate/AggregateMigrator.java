@@ -79,7 +79,9 @@ public final class AggregateMigrator {
    */
   public void dropRollupsExcept(Set<String> names, TableFolder folder) {
     for (AggregateView view : AggregateCatalog.views(client)) {
-      if (view.isRollup() && !names.contains(view.name())) {
+      // The demo creates its rollup from a folder of its own.
+      boolean isOfDemo = view.file().endsWith("/demo-tables/demo_revenue.yaml");
+      if (view.isRollup() && !names.contains(view.name()) && !isOfDemo) {
         Optional<String> reason = folder.reasonToKeep(view.file());
         if (reason.isEmpty()) {
           execute("DROP VIEW IF EXISTS " + qualified(view));

@@ -115,10 +115,6 @@ public record TypedTable(
         .orElseThrow();
   }
 
-  TypedTable withRevision(long newRevision) {
-    return new TypedTable(name, source, sources, types, columns, state, newRevision);
-  }
-
   TypedTable withTypes(List<String> newTypes) {
     return new TypedTable(name, source, sources, newTypes, columns, state, revision);
   }

@@ -67,23 +67,15 @@ public final class TypedTableMigrator {
     this.views = new TypedViewInstaller(client, this::execute);
   }
 
-  /** Upgrades the tables of earlier releases, with or without a file. */
+  /** Upgrades the tables and views of 0.5.0, with or without a file. */
   public void upgrade() {
-    List<String> of040 = views.createdWith("DEFINER = hookline_tables");
-    List<String> of050 = views.createdWith("SQL SECURITY INVOKER");
+    List<String> oldViews = views.createdWith("SQL SECURITY INVOKER");
     for (TypedTable old : TypedTables.list(client)) {
       if (!TypedTables.storedColumns(client, old).contains("batch_position")) {
         execute(
             "ALTER TABLE %s ADD COLUMN IF NOT EXISTS batch_position UInt16".formatted(stored(old)));
       }
-      if (of040.contains(old.name())) {
-        // Its numbers may be rounded, so a new revision makes the worker read them again.
-        TypedTable table = old.withRevision(old.revision() + 1);
-        writeDefinition(table);
-        views.install(table, "");
-        report.accept(
-            "upgraded " + views.qualified(old.name()) + "; the worker reads its payloads again");
-      } else if (of050.contains(old.name())) {
+      if (oldViews.contains(old.name())) {
         views.install(old, "");
       }
     }
@@ -117,6 +109,9 @@ public final class TypedTableMigrator {
 
   /** Drops the view of a table that has no file in the folder, unless it may have one elsewhere. */
   public void hide(TypedTable table, TableFolder folder) {
+    if (table.name().equals("demo_orders") && table.source().equals("custom-demo-shop")) {
+      return; // The demo creates this table from a folder of its own.
+    }
     String view = views.qualified(table.name());
     Optional<String> reason = views.file(table).flatMap(folder::reasonToKeep);
     if (reason.isPresent()) {

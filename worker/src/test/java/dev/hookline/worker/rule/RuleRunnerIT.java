@@ -4,7 +4,7 @@ import static dev.hookline.outbox.TestOutbox.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.hookline.testsupport.proxy.RowCountingProxy;
+import dev.hookline.testsupport.proxy.ClickHouseProxy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Instant;
@@ -130,7 +130,7 @@ class RuleRunnerIT extends RuleFixture {
     Files.writeString(
         directory.resolve("mine.sql"),
         VALID + "FROM v_events_by_hour WHERE org = {org:String} AND events = 7777");
-    try (RowCountingProxy proxy = new RowCountingProxy(clickHouseUrl)) {
+    try (ClickHouseProxy proxy = new ClickHouseProxy(clickHouseUrl)) {
       clickHouseUrl = proxy.address().toString();
       try (RuleRunner runner = runner("slack")) {
         runner.runOnce();

@@ -24,19 +24,20 @@ import org.jspecify.annotations.Nullable;
 /**
  * Sends requests to the JobManagers of one cluster. Thread-safe.
  *
- * <p>A standby answers with the leader's data, and a JobManager that knows no leader answers with
- * an error. So any successful response will do. A GET goes to the JobManager that gave the last
- * one, and also to the others if that one fails or is slow (a hedged request).
- *
- * @param timeout of each request
+ * <p>Any successful response is usable, because a standby answers with the leader's data, and a
+ * JobManager that knows no leader answers with an error. GET requests are hedged: they go first to
+ * the JobManager that responded last, and also to the others if it fails or is slow.
  */
-record JobManagers(Urls urls, Duration timeout) {
+final class JobManagers {
 
   private static final Duration HEDGE_DELAY = Duration.ofMillis(500);
   private static final int MAX_ERROR_LENGTH = 300;
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  /** Shared, because most clients live for only a few requests. */
+  /**
+   * The JobManager of each cluster that responded last. It is static, because most clients live for
+   * only a few requests.
+   */
   private static final Map<Urls, URI> LAST_RESPONDER = new ConcurrentHashMap<>();
 
   private static final Executor THREADS =
@@ -49,7 +50,20 @@ record JobManagers(Urls urls, Duration timeout) {
 
   private record Response(URI from, JsonNode body) {}
 
-  /** Returns a JobManager that reaches the leader now. If none does, returns the last that did. */
+  private final Urls urls;
+  private final Duration timeout;
+
+  /** Creates a client whose timeout applies to each request. */
+  JobManagers(Urls urls, Duration timeout) {
+    this.urls = urls;
+    this.timeout = timeout;
+  }
+
+  Urls urls() {
+    return urls;
+  }
+
+  /** Returns a JobManager that can reach the leader now, or else the last that responded. */
   URI responding() {
     try {
       return urls.all().size() == 1 ? preferred() : hedge("/overview").from();
@@ -62,7 +76,10 @@ record JobManagers(Urls urls, Duration timeout) {
     return (urls.all().size() == 1 ? send(preferred(), path, null) : hedge(path)).body();
   }
 
-  /** Sends to one JobManager only, because a request without a response may have had its effect. */
+  /**
+   * Sends a POST to a single JobManager. It is not hedged, because a request may take effect even
+   * if it gets no response.
+   */
   JsonNode post(String path, String json) throws IOException {
     return send(preferred(), path, json).body();
   }

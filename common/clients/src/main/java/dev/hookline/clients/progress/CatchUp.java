@@ -6,24 +6,23 @@ import dev.hookline.clients.kafka.OffsetRanges;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
-import java.util.function.Consumer;
 
 /**
- * Decides whether the job has written the records up to some offsets. The audit, the import and the
- * alert rules use it. Not thread-safe.
+ * Tracks whether the Flink job has written all records up to the given Kafka offsets. Not
+ * thread-safe. The job has caught up after two steps:
  *
  * <ol>
- *   <li>The source has committed the offsets. So a completed checkpoint contains the records.
+ *   <li>The source has committed the offsets, so a completed checkpoint contains the records.
  *   <li>Two more checkpoints complete. The first barrier may have been in flight already. The
  *       second follows every record through every operator, and the sink holds it back until the
  *       rows of the previous checkpoint are written.
  * </ol>
  *
- * <p>It never looks at the rows: a lost row must fail the audit, not delay it.
+ * <p>It never queries the rows, because a lost row must fail the audit instead of delaying it.
  */
 public final class CatchUp {
 
-  /** How often {@link #await} polls. */
+  /** The interval at which a waiting caller should call {@link #poll}. */
   public static final Duration POLL_INTERVAL = Duration.ofMillis(250);
 
   private static final int CHECKPOINTS = 2;
@@ -38,7 +37,7 @@ public final class CatchUp {
   private String waitingFor = "the first check";
   private String detail = "";
 
-  /** Follows the job up to the ends of these ranges. */
+  /** Starts to track the job's progress towards the ends of the given ranges. */
   public CatchUp(JobProgress job, OffsetRanges offsets, Sleeper sleeper) {
     this.job = job;
     this.offsets = offsets;
@@ -55,28 +54,12 @@ public final class CatchUp {
     }
   }
 
-  /**
-   * Polls until the job has caught up, and returns false after the timeout.
-   *
-   * @param progress receives the {@link #reason} after each poll
-   */
-  public boolean await(Duration timeout, Consumer<String> progress) throws InterruptedException {
-    return sleeper.pollUntil(
-        sleeper.nanoTime() + timeout.toNanos(),
-        POLL_INTERVAL,
-        () -> {
-          boolean hasCaughtUp = poll();
-          progress.accept(hasCaughtUp ? "the job has caught up" : reason());
-          return hasCaughtUp;
-        });
-  }
-
   /** Names the step that the last poll was waiting for, such as {@code the job to read Kafka}. */
   public String waitingFor() {
     return waitingFor;
   }
 
-  /** Describes that step with how far behind the job is, or with its error. */
+  /** Describes what the last poll was waiting for, with the job's lag or the error. */
   public String reason() {
     return "waiting for " + waitingFor + ": " + detail;
   }
@@ -95,7 +78,8 @@ public final class CatchUp {
       behind += Math.max(0, range.to() - committed.getOrDefault(partition.getKey(), range.from()));
     }
     if (behind > 0) {
-      // Offsets can go back: after a restore, the group keeps its old ones until a checkpoint.
+      // Restarts the count of checkpoints, because committed offsets can move backwards: after the
+      // job is restored, the group keeps its earlier commits until the next checkpoint.
       lastCompleted = -1;
       checkpoints = 0;
       detail = "it is " + behind + (behind == 1 ? " record behind" : " records behind");

@@ -10,22 +10,23 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Waits until the job has written all records that Kafka has at the time of the call. The job
- * writes an event's objects before its row, so afterwards every earlier object has its event.
+ * Waits until the Flink job has written all records that are in Kafka at the time of the call. The
+ * job writes an event's objects before the event's row, so after the wait every object that was
+ * stored before it also has its event.
  */
 @FunctionalInterface
 public interface JobBarrier {
 
-  /** Waits. After a timeout it returns what it was waiting for, otherwise empty. */
+  /** Returns empty once the job has caught up, or after a timeout what it was waiting for. */
   Optional<String> await() throws InterruptedException;
 
-  /** Follows the job with {@link CatchUp}, and tells {@code progress} how far behind it is. */
+  /** Returns a barrier that polls a {@link CatchUp}, and reports the lag to {@code progress}. */
   static JobBarrier of(
       Connections connections, Duration timeout, Sleeper sleeper, Consumer<String> progress) {
     return of(connections.kafka(), connections.flink(), timeout, sleeper, progress);
   }
 
-  /** The same, for a caller without a connection to ClickHouse. */
+  /** Returns such a polling barrier for a caller that has no ClickHouse client. */
   static JobBarrier of(
       KafkaConfig kafka,
       FlinkClient flink,
@@ -35,7 +36,16 @@ public interface JobBarrier {
     return () -> {
       try (WebhookLog log = new WebhookLog(kafka)) {
         CatchUp catchUp = new CatchUp(JobProgress.of(log, flink), log.now(), sleeper);
-        return catchUp.await(timeout, progress) ? Optional.empty() : Optional.of(catchUp.reason());
+        boolean hasCaughtUp =
+            sleeper.pollUntil(
+                sleeper.nanoTime() + timeout.toNanos(),
+                CatchUp.POLL_INTERVAL,
+                () -> {
+                  boolean isDone = catchUp.poll();
+                  progress.accept(isDone ? "the job has caught up" : catchUp.reason());
+                  return isDone;
+                });
+        return hasCaughtUp ? Optional.empty() : Optional.of(catchUp.reason());
       }
     };
   }

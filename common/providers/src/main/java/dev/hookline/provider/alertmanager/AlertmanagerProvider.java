@@ -7,7 +7,7 @@ import dev.hookline.provider.BearerTokenProvider;
 import dev.hookline.provider.Delivery;
 import dev.hookline.provider.ExtractedEvent;
 import dev.hookline.provider.Identification;
-import dev.hookline.provider.Labels;
+import dev.hookline.provider.LabelValidator;
 import dev.hookline.provider.NormalizedEvent.Credit;
 import dev.hookline.provider.NormalizedEvent.Subject;
 import dev.hookline.provider.ParsedEvent;
@@ -21,12 +21,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The webhook of Prometheus Alertmanager, version 4, which Grafana sends too. The event type is the
- * status of the notification: firing or resolved.
+ * The provider for Prometheus Alertmanager's webhook format (version 4), which Grafana also sends.
+ * The event type is the notification's status, {@code firing} or {@code resolved}.
  */
 public final class AlertmanagerProvider extends BearerTokenProvider {
 
-  /** The provider's name. */
   public static final String NAME = "alertmanager";
 
   private static final String STATUS = "status";
@@ -36,11 +35,14 @@ public final class AlertmanagerProvider extends BearerTokenProvider {
     return NAME;
   }
 
-  /** A body without a status is accepted too, because the sender does not retry a 400. */
+  /**
+   * Identifies a notification by its status and body. A body without a status is accepted with the
+   * type {@code unknown}, because the sender would not retry after a 400.
+   */
   @Override
   public Identification identify(Delivery delivery, ContentType contentType) {
     Optional<String> status = FieldReader.readFirst(contentType, delivery.body(), STATUS);
-    return identifyByContent(delivery, status.filter(Labels::isLabel).orElse("unknown"));
+    return identifyByContent(delivery, status.filter(LabelValidator::isLabel).orElse("unknown"));
   }
 
   @Override

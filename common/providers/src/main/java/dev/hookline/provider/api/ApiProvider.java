@@ -13,15 +13,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The API of docs/connect/api.md. Its secrets are bearer tokens (RFC 6750). The URL names the event
- * type, and the event id is a hash of type and body.
+ * The provider for Hookline's own API, to which tools report deployments and incidents
+ * (docs/connect/api.md). Senders authenticate with a bearer token (RFC 6750). The URL names the
+ * event type, and the event id is a hash of type and body.
  */
 public final class ApiProvider extends BearerTokenProvider {
-  /** The provider's name. */
   public static final String NAME = "api";
 
-  /** The event types. Each has a {@linkplain #path URL} of its own. */
-  public static final List<String> EVENT_TYPES = List.of(Reports.DEPLOYMENT, Reports.INCIDENT);
+  /** The event types of the API, each of which has its own {@linkplain #path URL}. */
+  public static final List<String> EVENT_TYPES =
+      List.of(ReportReader.DEPLOYMENT, ReportReader.INCIDENT);
 
   @Override
   public String name() {
@@ -45,16 +46,16 @@ public final class ApiProvider extends BearerTokenProvider {
 
   @Override
   public PathTree requiredFields(String eventType) {
-    return Reports.FIELDS;
+    return ReportReader.FIELDS;
   }
 
   @Override
   public ExtractedEvent extract(String eventType, Fields fields) {
-    return ExtractedEvent.at(Reports.time(eventType, fields));
+    return ExtractedEvent.at(ReportReader.time(eventType, fields));
   }
 
   @Override
   public List<ModelObject> objects(ParsedEvent event) {
-    return Reports.read(event);
+    return ReportReader.read(event);
   }
 }

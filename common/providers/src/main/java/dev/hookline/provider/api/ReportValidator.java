@@ -24,20 +24,23 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
- * Validates a report strictly, because its sender can fix the request. A webhook's sender cannot. A
- * null counts as absent. An empty string is an error, because it usually comes from an unset
- * variable.
+ * Validates a deployment or incident report that was sent to the API. The validation is strict
+ * because, unlike a third party that sends webhooks, the caller can fix its request. A null counts
+ * as absent. An empty string is an error, because it usually comes from an unset variable.
  */
 final class ReportValidator {
   private static final int MAX_BODY_BYTES = 32 * 1024;
   private static final int MAX_QUOTED_LENGTH = 60;
 
-  /** The valid values of a field, and the words that complete "must be". */
+  /** A constraint on a field's value. The description completes the error message "must be …". */
   private record Rule(String description, Predicate<String> accepts) {}
 
   private record Field(String name, boolean required, Rule rule) {}
 
-  /** NUL and malformed text are stored as U+FFFD, so two ids with them could become one. */
+  /**
+   * The rule for ids. It forbids NUL and malformed text, which are stored as U+FFFD and could make
+   * two different ids equal.
+   */
   private static final Rule ID =
       new Rule(
           "a text of 1 to " + Limits.MAX_ID_LENGTH + " characters, in valid UTF-8 and without NUL",
@@ -65,18 +68,18 @@ final class ReportValidator {
 
   private static final Map<String, List<Field>> FIELDS =
       Map.of(
-          Reports.DEPLOYMENT,
+          ReportReader.DEPLOYMENT,
           List.of(
               new Field("id", true, ID),
               new Field("service", true, TEXT),
               new Field("commit", false, COMMIT),
               new Field("repository", false, REPOSITORY),
               new Field("environment", false, TEXT),
-              new Field("status", false, oneOf("success", "failure", Reports.VOID)),
+              new Field("status", false, oneOf("success", "failure", ReportReader.VOID)),
               new Field("at", false, TIME),
               new Field("version", false, TEXT),
               new Field("url", false, URL)),
-          Reports.INCIDENT,
+          ReportReader.INCIDENT,
           List.of(
               new Field("id", true, ID),
               new Field("service", true, TEXT),
@@ -85,7 +88,7 @@ final class ReportValidator {
               new Field("title", false, TEXT),
               new Field("severity", false, TEXT),
               new Field("deployment", false, ID),
-              new Field("status", false, oneOf(Reports.REOPENED, Reports.VOID)),
+              new Field("status", false, oneOf(ReportReader.REOPENED, ReportReader.VOID)),
               new Field("url", false, URL)));
 
   private ReportValidator() {}
@@ -95,7 +98,7 @@ final class ReportValidator {
     return FIELDS.values().stream().flatMap(List::stream).map(Field::name).distinct().toList();
   }
 
-  /** Returns the first error, for the sender; empty if the report is valid. */
+  /** Returns a message for the sender about the first error, or empty if the report is valid. */
   static Optional<String> validate(Delivery delivery, ContentType contentType) {
     List<Field> fields = FIELDS.get(delivery.urlEventType());
     if (fields == null) {
@@ -165,7 +168,7 @@ final class ReportValidator {
   private static void validateResolution(Map<String, String> values) throws MalformedBodyException {
     String opened = values.get("opened_at");
     String resolved = values.get("resolved_at");
-    if (resolved != null && Reports.REOPENED.equals(values.get("status"))) {
+    if (resolved != null && ReportReader.REOPENED.equals(values.get("status"))) {
       throw error("status", "is 'reopened', but the report has 'resolved_at'; remove one");
     }
     if (opened != null && resolved != null && time(resolved).isBefore(time(opened))) {

@@ -12,7 +12,7 @@ import dev.hookline.provider.BearerTokenProvider;
 import dev.hookline.provider.Delivery;
 import dev.hookline.provider.ExtractedEvent;
 import dev.hookline.provider.Identification;
-import dev.hookline.provider.Labels;
+import dev.hookline.provider.LabelValidator;
 import dev.hookline.provider.OutgoingWebhook;
 import dev.hookline.provider.Provider;
 import dev.hookline.provider.RequestHeaders;
@@ -52,7 +52,6 @@ public class CustomProvider implements Provider {
   private final PathTree pathTree;
   private final Optional<Redaction> redaction;
 
-  /** Creates the provider of the source with this name. */
   public CustomProvider(String name, SourceDescription description) {
     this.name = name;
     this.description = description;
@@ -88,7 +87,7 @@ public class CustomProvider implements Provider {
     return description;
   }
 
-  /** Returns what is removed from each payload; empty if nothing is. */
+  /** Returns the redaction to apply to each payload, or empty if payloads are stored unchanged. */
   public Optional<Redaction> redaction() {
     return redaction;
   }
@@ -119,7 +118,10 @@ public class CustomProvider implements Provider {
                 .formatted(minKeyBytes()));
   }
 
-  /** Returns the minimum size of a key in base64. A shorter text is a password. */
+  /**
+   * Returns the minimum length of the signing key in bytes. A base64 secret that decodes to fewer
+   * bytes is taken to be a password, not a key.
+   */
   protected int minKeyBytes() {
     return description.key() == SourceDescription.KeyFormat.BASE64 ? 16 : 1;
   }
@@ -187,8 +189,9 @@ public class CustomProvider implements Provider {
     if (givenId.isEmpty() && challenge.isPresent()) {
       return new Identification.Handshake(echo.get().name(), challenge.get());
     }
-    if (!id.parts().isEmpty() && !Labels.isLabel(givenId.orElse(null))) {
-      return new Identification.Unidentified(Labels.errorMessage(id.toString(), givenId.isEmpty()));
+    if (!id.parts().isEmpty() && !LabelValidator.isLabel(givenId.orElse(null))) {
+      return new Identification.Unidentified(
+          LabelValidator.errorMessage(id.toString(), givenId.isEmpty()));
     }
     Optional<String> ambiguity = findAmbiguity(delivery, contentType, givenId.orElse(""));
     if (ambiguity.isPresent()) {
@@ -204,7 +207,7 @@ public class CustomProvider implements Provider {
   }
 
   private Identification.Identified identify(RequestHeaders headers, byte[] body, Fields fields) {
-    Optional<String> givenId = readId(headers, fields).filter(Labels::isLabel);
+    Optional<String> givenId = readId(headers, fields).filter(LabelValidator::isLabel);
     String eventType = type.read(headers, fields).orElse(DEFAULT_TYPE);
     // A custom source has no delivery id, and repeating the event id would waste disk space.
     String deliveryId = CustomSources.isCustom(name) ? "" : givenId.orElse("");
@@ -215,16 +218,21 @@ public class CustomProvider implements Provider {
         eventType,
         time.flatMap(selector -> selector.read(headers, () -> fields))
             .flatMap(description::parseTime),
-        // A mistyped part gives different events one id. As conflicts, they can be recovered.
+        // If a part of the id is missing, for example because its path is mistyped, different
+        // events get the same id. They must then be rejected as conflicts, which can be recovered,
+        // and not dropped as duplicates.
         description.retriesDiffer() && id.isComplete(headers, fields));
   }
 
-  /** CloudEvents allows any text as an id, so one that is not a valid label is hashed. */
+  /**
+   * Reads the event id. CloudEvents allows any text as an id, so a CloudEvent's id that is not a
+   * valid label is replaced by its hash.
+   */
   private Optional<String> readId(RequestHeaders headers, Fields fields) {
     return id.read(headers, fields)
         .map(
             text ->
-                !description.cloudEvents() || text.isEmpty() || Labels.isLabel(text)
+                !description.cloudEvents() || text.isEmpty() || LabelValidator.isLabel(text)
                     ? text
                     : ContentHash.of(text.getBytes(UTF_8)));
   }
@@ -256,7 +264,7 @@ public class CustomProvider implements Provider {
     Optional<String> eventId =
         id.parts().isEmpty()
             ? Optional.of(ContentHash.ofEvent(eventType, record.body()))
-            : id.readAgain(record.identity().eventId(), fields).filter(Labels::isLabel);
+            : id.readAgain(record.identity().eventId(), fields).filter(LabelValidator::isLabel);
     return eventId.map(
         newId ->
             new WebhookRecord(
@@ -303,12 +311,13 @@ public class CustomProvider implements Provider {
     }
     return id.read(
             header -> Optional.of(webhook.deliveryId()), fields(ContentType.JSON, webhook.body()))
-        .filter(Labels::isLabel)
+        .filter(LabelValidator::isLabel)
         .orElse(webhook.deliveryId());
   }
 
   /**
-   * If the description has no type, this returns an empty path, which matches no field, so that the
+   * Returns the path of the event type's field, or empty if the type is in a header. If the
+   * description has no type, the path is the empty string, which matches no field, so that the
    * sender does not have to name a type.
    */
   @Override

@@ -6,8 +6,8 @@ import dev.hookline.contract.ContentHash;
 import dev.hookline.contract.ContentType;
 import dev.hookline.contract.MalformedBodyException;
 import dev.hookline.model.DeploymentReport;
+import dev.hookline.model.FluxReportIds;
 import dev.hookline.model.ModelObject;
-import dev.hookline.model.Reconciliations;
 import dev.hookline.provider.ParsedEvent;
 import dev.hookline.provider.json.FieldReader;
 import dev.hookline.provider.json.Fields;
@@ -18,7 +18,9 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Reads the success of a Kustomization or a HelmRelease as a report of a deployment. */
+/**
+ * Converts a Flux event about a successful Kustomization or HelmRelease into a deployment report.
+ */
 final class FluxDeployments {
   static final PathTree FIELDS =
       PathTree.of(
@@ -34,7 +36,10 @@ final class FluxDeployments {
   private static final PathTree METADATA =
       PathTree.of(List.of("revision", "originRevision", "commit", "service", "environment", "env"));
 
-  /** Flux's documentation shows keys with their API group. Its controller removes the group. */
+  /**
+   * Matches the API group prefix of a metadata key. Flux's documentation shows keys with this
+   * prefix, whereas its controller sends them without.
+   */
   private static final Pattern API_GROUP = Pattern.compile("\"[a-z]+\\.toolkit\\.fluxcd\\.io/");
 
   /** Matches the end of {@code main@sha1:HASH}, of the older {@code main/HASH}, or a bare hash. */
@@ -63,7 +68,10 @@ final class FluxDeployments {
         : List.of();
   }
 
-  /** Helm's RollbackSucceeded is left out: it usually undoes an upgrade that never succeeded. */
+  /**
+   * Returns whether the event reports a successful deployment. Helm's RollbackSucceeded does not
+   * count, because it usually undoes an upgrade that never succeeded.
+   */
   private static boolean isSuccess(String reason, Fields fields) {
     return switch (fields.string("involvedObject.kind")) {
       case "Kustomization" -> reason.equals("ReconciliationSucceeded");
@@ -78,7 +86,7 @@ final class FluxDeployments {
     String environment = metadata.firstText("environment", "env");
     return new DeploymentReport(
         event.latest(at, 0),
-        Reconciliations.id(targetHash(event.fields(), service, environment), at),
+        FluxReportIds.id(targetHash(event.fields(), service, environment), at),
         service.isEmpty() ? event.fields().string("involvedObject.name") : service,
         "",
         commit(metadata),
@@ -90,8 +98,10 @@ final class FluxDeployments {
   }
 
   /**
-   * The uid tells clusters apart. A Helm upgrade with new values keeps the chart's revision, and a
-   * reinstall repeats the numbers of the releases. So each upgrade is a target of its own.
+   * Returns a hash that identifies the deployment's target. It includes the object's uid to
+   * distinguish clusters. For a HelmRelease it also includes the timestamp, so that each upgrade is
+   * a separate target: an upgrade that changes only values keeps the chart's revision, and release
+   * numbers repeat after a reinstall.
    */
   private static String targetHash(Fields fields, String service, String environment) {
     Fields object = fields.at("involvedObject");
@@ -101,7 +111,11 @@ final class FluxDeployments {
     return ContentHash.of(target.getBytes(UTF_8));
   }
 
-  /** Without an origin, an artifact's digest stands for the commit, so a rollback is still seen. */
+  /**
+   * Returns the deployed commit from the metadata, or the empty string. If the metadata has no
+   * origin revision, an artifact's digest is used as the commit, so that a rollback is still
+   * detected.
+   */
   private static String commit(Fields metadata) {
     return Stream.of("commit", "originRevision", "revision")
         .flatMap(key -> HASH.matcher(metadata.text(key)).results())
@@ -110,7 +124,7 @@ final class FluxDeployments {
         .orElse("");
   }
 
-  /** Returns empty unless the metadata is an object with a revision. */
+  /** Reads the event's metadata. Returns empty if it is not an object or has no revision. */
   private static Optional<Fields> metadata(Fields fields) {
     String json = API_GROUP.matcher(fields.textOrJson("metadata")).replaceAll("\"");
     try {

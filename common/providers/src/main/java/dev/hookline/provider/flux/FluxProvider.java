@@ -3,14 +3,14 @@ package dev.hookline.provider.flux;
 import dev.hookline.config.Secret;
 import dev.hookline.contract.ContentHash;
 import dev.hookline.contract.ContentType;
+import dev.hookline.model.FluxReportIds;
 import dev.hookline.model.ModelObject;
-import dev.hookline.model.Reconciliations;
 import dev.hookline.provider.Delivery;
 import dev.hookline.provider.ExtractedEvent;
 import dev.hookline.provider.HubSignature;
 import dev.hookline.provider.HubSignatureProvider;
 import dev.hookline.provider.Identification;
-import dev.hookline.provider.Labels;
+import dev.hookline.provider.LabelValidator;
 import dev.hookline.provider.OutgoingWebhook;
 import dev.hookline.provider.ParsedEvent;
 import dev.hookline.provider.RequestHeaders;
@@ -24,9 +24,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Flux's provider {@code generic-hmac}, from the sources of its notification controller. The event
- * type is the body's {@code reason}. Flux sends no id and retries with the same bytes, so the event
- * id is a hash of type and body.
+ * The provider for Flux's {@code generic-hmac} webhooks, based on the source code of Flux's
+ * notification controller. The event type is the body's {@code reason}. Flux sends no id and
+ * retries with the same bytes, so the event id is a hash of type and body.
  */
 public final class FluxProvider extends HubSignatureProvider {
 
@@ -35,7 +35,7 @@ public final class FluxProvider extends HubSignatureProvider {
 
   @Override
   public String name() {
-    return Reconciliations.SOURCE;
+    return FluxReportIds.SOURCE;
   }
 
   @Override
@@ -53,17 +53,20 @@ public final class FluxProvider extends HubSignatureProvider {
     return "X-Signature";
   }
 
-  /** Also accepts a body without a reason, so that the job stores it as a reject. */
+  /**
+   * Identifies an event by its reason and body. A body without a reason is accepted too, so that
+   * the job stores it as a reject.
+   */
   @Override
   public Identification identify(Delivery delivery, ContentType contentType) {
     String type =
         FieldReader.readFirst(contentType, delivery.body(), REASON)
-            .filter(Labels::isLabel)
+            .filter(LabelValidator::isLabel)
             .orElse("unknown");
     return new Identification.Identified(
         ContentHash.ofEvent(type, delivery.body()),
         "",
-        delivery.headers().first(REQUEST_ID).filter(Labels::isLabel).orElse(""),
+        delivery.headers().first(REQUEST_ID).filter(LabelValidator::isLabel).orElse(""),
         type);
   }
 
@@ -85,9 +88,9 @@ public final class FluxProvider extends HubSignatureProvider {
   @Override
   public Optional<String> validatePayload(String eventType, Fields fields) {
     String reason = fields.string(REASON);
-    return Labels.isLabel(reason)
+    return LabelValidator.isLabel(reason)
         ? FluxDeployments.validate(eventType, fields)
-        : Optional.of(Labels.errorMessage("'reason'", reason.isEmpty()));
+        : Optional.of(LabelValidator.errorMessage("'reason'", reason.isEmpty()));
   }
 
   @Override

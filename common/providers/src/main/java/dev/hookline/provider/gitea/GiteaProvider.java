@@ -8,7 +8,7 @@ import dev.hookline.provider.ExtractedEvent;
 import dev.hookline.provider.HubSignature;
 import dev.hookline.provider.HubSignatureProvider;
 import dev.hookline.provider.Identification;
-import dev.hookline.provider.Labels;
+import dev.hookline.provider.LabelValidator;
 import dev.hookline.provider.NormalizedEvent.Credit;
 import dev.hookline.provider.OutgoingWebhook;
 import dev.hookline.provider.ParsedEvent;
@@ -20,17 +20,19 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Gitea, and its fork Forgejo, which sends Gitea's headers too. The rules follow recorded
- * deliveries of Gitea 1.25.
+ * The provider for Gitea and its fork Forgejo, which also sends Gitea's headers. It is based on
+ * recorded deliveries of Gitea 1.25.
  *
- * <p>Each webhook and each replay has a delivery id of its own, so the event id is a hash of type
- * and body.
+ * <p>Each webhook and each replay has its own delivery id, so the event id is a hash of type and
+ * body.
  */
 public final class GiteaProvider extends HubSignatureProvider {
-  /** The provider's name. */
   public static final String NAME = "gitea";
 
-  /** The header with the event type. It tells Gitea from GitHub, whose headers Gitea also sends. */
+  /**
+   * The header with the event type. Gitea also sends GitHub's headers, so this header is what
+   * distinguishes it from GitHub.
+   */
   public static final String EVENT = "X-Gitea-Event";
 
   private static final String DELIVERY = "X-Gitea-Delivery";
@@ -43,9 +45,10 @@ public final class GiteaProvider extends HubSignatureProvider {
   @Override
   public Identification identify(Delivery delivery, ContentType contentType) {
     Optional<String> type = delivery.headers().first(EVENT);
-    return Labels.isLabel(type.orElse(null))
+    return LabelValidator.isLabel(type.orElse(null))
         ? Identification.byContent(delivery, DELIVERY, EVENT, type)
-        : new Identification.Unidentified(Labels.errorMessage("header " + EVENT, type.isEmpty()));
+        : new Identification.Unidentified(
+            LabelValidator.errorMessage("header " + EVENT, type.isEmpty()));
   }
 
   @Override
@@ -63,7 +66,8 @@ public final class GiteaProvider extends HubSignatureProvider {
     String gitHubType = GiteaPayloads.gitHubType(eventType);
     ExtractedEvent event =
         GitHubPayloads.extract(gitHubType, GiteaPayloads.translate(eventType, fields));
-    // A push has only the dates of its commits, and so may a release.
+    // The only times in a push are its commit dates, and a release's time may be a commit date too,
+    // so neither has an event time.
     boolean hasTime = !gitHubType.equals("push") && !gitHubType.equals("release");
     return new ExtractedEvent(
         event.subject(), hasTime ? event.time() : Optional.empty(), Credit.NOTHING);

@@ -1,15 +1,18 @@
 package dev.hookline.provider.github;
 
 import dev.hookline.provider.EventKey;
-import dev.hookline.provider.Pushes;
+import dev.hookline.provider.PushReader;
 import dev.hookline.provider.json.Fields;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** The import keys of GitHub's events. They use numeric ids, because names and numbers change. */
+/**
+ * Computes the {@linkplain EventKey keys} by which an import recognises GitHub events that are
+ * already stored. They use numeric ids, because names and numbers can change.
+ */
 public final class GitHubKeys {
-  /** By event type, the ids that identify its object. */
+  /** For each event type, the paths of the ids that identify the event's object. */
   private static final Map<String, List<String>> IDS =
       Map.ofEntries(
           Map.entry("pull_request", List.of("pull_request.id")),
@@ -31,12 +34,15 @@ public final class GitHubKeys {
 
   private GitHubKeys() {}
 
-  /** Returns whether events of this type can have keys. */
+  /** Returns whether events of this type can have import keys. */
   public static boolean covers(String eventType) {
     return IDS.containsKey(eventType);
   }
 
-  /** Returns the fields that {@link #read} needs, except those of a push and a run's attempt. */
+  /**
+   * Returns the fields that {@link #read} needs, except for a push's fields and a run's attempt
+   * number, which are read anyway.
+   */
   static List<String> paths(String eventType) {
     List<String> paths = new ArrayList<>(IDS.getOrDefault(eventType, List.of()));
     paths.addAll(
@@ -63,7 +69,7 @@ public final class GitHubKeys {
       ids.append(':').append(id);
     }
     if (eventType.equals("push")) {
-      return Pushes.importKeys("push:" + ids, fields);
+      return PushReader.importKeys("push:" + ids, fields);
     }
     String action = fields.string("action");
     if (action.isEmpty()) {
@@ -78,7 +84,8 @@ public final class GitHubKeys {
       case "workflow_run" ->
           keyWithoutTime(
               name + ":" + Math.max(1, fields.number(GitHubEntities.RUN_ATTEMPT).orElse(1)));
-      // Any webhook about a member takes precedence over the list of members.
+      // Every membership webhook gets the key of an imported member, so that an import does not add
+      // a member about whom a webhook has arrived.
       case "membership" -> keyWithoutTime("membership:added" + ids);
       default -> keyWithoutTime(name);
     };

@@ -9,7 +9,7 @@ import dev.hookline.provider.ExtractedEvent;
 import dev.hookline.provider.HubSignature;
 import dev.hookline.provider.HubSignatureProvider;
 import dev.hookline.provider.Identification;
-import dev.hookline.provider.Labels;
+import dev.hookline.provider.LabelValidator;
 import dev.hookline.provider.OutgoingWebhook;
 import dev.hookline.provider.ParsedEvent;
 import dev.hookline.provider.json.Fields;
@@ -20,12 +20,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * GitHub, as documented in "Webhook events and payloads", section "Delivery headers". The
- * delivery's GUID is the event id: a redelivery keeps it, and two webhooks that send the same event
- * share it.
+ * The provider for GitHub, based on "Delivery headers" in its "Webhook events and payloads"
+ * documentation. The event id is the delivery's GUID, which stays the same in a redelivery and
+ * across two webhooks that send the same event.
  */
 public final class GitHubProvider extends HubSignatureProvider {
-  /** The provider's name. */
   public static final String NAME = "github";
 
   static final String EVENT = "X-GitHub-Event";
@@ -42,13 +41,13 @@ public final class GitHubProvider extends HubSignatureProvider {
     Optional<String> event = delivery.headers().first(EVENT);
     Optional<String> guid = delivery.headers().first(DELIVERY);
     String hookId = delivery.headers().first(HOOK_ID).orElse("");
-    if (!Labels.isLabel(event.orElse(null))) {
+    if (!LabelValidator.isLabel(event.orElse(null))) {
       return invalidHeader(EVENT, event.isEmpty());
     }
-    if (!Labels.isLabel(guid.orElse(null))) {
+    if (!LabelValidator.isLabel(guid.orElse(null))) {
       return invalidHeader(DELIVERY, guid.isEmpty());
     }
-    if (!hookId.isEmpty() && !Labels.isLabel(hookId)) {
+    if (!hookId.isEmpty() && !LabelValidator.isLabel(hookId)) {
       return invalidHeader(HOOK_ID, false);
     }
     return new Identification.Identified(guid.get(), hookId, guid.get(), event.get());
@@ -100,6 +99,7 @@ public final class GitHubProvider extends HubSignatureProvider {
   }
 
   private static Identification invalidHeader(String header, boolean missing) {
-    return new Identification.Unidentified(Labels.errorMessage("header " + header, missing));
+    return new Identification.Unidentified(
+        LabelValidator.errorMessage("header " + header, missing));
   }
 }

@@ -4,31 +4,36 @@ import dev.hookline.model.ModelObject;
 import dev.hookline.provider.Actor;
 import dev.hookline.provider.ActorKind;
 import dev.hookline.provider.ParsedEvent;
-import dev.hookline.provider.Pushes;
+import dev.hookline.provider.PushReader;
 import dev.hookline.provider.json.Fields;
 import dev.hookline.provider.json.PathTree;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Reads a push, and its commits or its tag. */
+/** Reads GitHub's {@code push} event into the push and its commits or its tag. */
 public final class GitHubPushes {
 
   static final List<String> PATHS =
-      Stream.concat(Pushes.PATHS.stream(), Stream.of("head_commit.id", "repository.pushed_at"))
+      Stream.concat(PushReader.PATHS.stream(), Stream.of("head_commit.id", "repository.pushed_at"))
           .toList();
 
   private GitHubPushes() {}
 
   static PathTree withCommits(PathTree tree) {
-    return Pushes.withCommits(tree, "author.username", "author.name");
+    return PushReader.withCommits(tree, "author.username", "author.name");
   }
 
-  /** Reads a push. {@link Pushes.Details} describes the count. */
+  /**
+   * Returns the objects of a push.
+   *
+   * @param commitCount the number of pushed commits if the payload's list may be truncated;
+   *     otherwise 0
+   */
   public static List<ModelObject> read(ParsedEvent event, long commitCount) {
     Fields fields = event.fields();
-    return Pushes.read(
+    return PushReader.read(
         event,
-        new Pushes.Details(
+        new PushReader.Details(
             fields.time("repository.pushed_at").orElse(event.receipt().receivedAt()),
             fields.text(GitHubPayloads.DEFAULT_BRANCH),
             fields.string("head_commit.id"),

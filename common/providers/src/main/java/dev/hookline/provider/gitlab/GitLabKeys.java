@@ -2,13 +2,16 @@ package dev.hookline.provider.gitlab;
 
 import dev.hookline.provider.EventKey;
 import dev.hookline.provider.NormalizedEvent;
-import dev.hookline.provider.Pushes;
+import dev.hookline.provider.PushReader;
 import dev.hookline.provider.json.Fields;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The import keys of GitLab's events. They use numeric ids, because names and numbers change. */
+/**
+ * Computes the {@linkplain EventKey keys} by which an import recognises GitLab events that are
+ * already stored. They use numeric ids, because names and numbers can change.
+ */
 final class GitLabKeys {
   private GitLabKeys() {}
 
@@ -19,7 +22,7 @@ final class GitLabKeys {
     Stream<EventKey> keys =
         switch (eventType) {
           case "push", "tag_push" ->
-              Pushes.importKeys("push::" + subject.repoId(), fields).stream();
+              PushReader.importKeys("push::" + subject.repoId(), fields).stream();
           case "merge_request" -> changeKeys(eventType, subject, attributes);
           case "issue", "work_item" -> changeKeys("issue", subject, attributes);
           case "note" -> key("note:create", attributes.id("id"), 0);
@@ -33,7 +36,10 @@ final class GitLabKeys {
     return keys.distinct().toList();
   }
 
-  /** Each event has the state of its object, so it also covers an update at the same time. */
+  /**
+   * Returns the keys of an issue or merge request event: the key of its action, and the key of an
+   * update at the same time, because every event carries the object's full state.
+   */
   private static Stream<EventKey> changeKeys(
       String type, NormalizedEvent.Subject subject, Fields attributes) {
     String id = attributes.id("id");

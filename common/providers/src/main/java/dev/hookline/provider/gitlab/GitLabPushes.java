@@ -4,7 +4,7 @@ import dev.hookline.model.ModelObject;
 import dev.hookline.provider.Actor;
 import dev.hookline.provider.ActorKind;
 import dev.hookline.provider.ParsedEvent;
-import dev.hookline.provider.Pushes;
+import dev.hookline.provider.PushReader;
 import dev.hookline.provider.json.Fields;
 import dev.hookline.provider.json.PathTree;
 import java.util.List;
@@ -13,20 +13,20 @@ import java.util.stream.Stream;
 /** Reads a push, and its commits or its tag. A push has no time, so the time of receipt is used. */
 final class GitLabPushes {
   static final List<String> PATHS =
-      Stream.concat(Pushes.PATHS.stream(), Stream.of("checkout_sha", "total_commits_count"))
+      Stream.concat(PushReader.PATHS.stream(), Stream.of("checkout_sha", "total_commits_count"))
           .toList();
 
   private GitLabPushes() {}
 
   static PathTree withCommits(PathTree tree) {
-    return Pushes.withCommits(tree, "author.name", "author.email");
+    return PushReader.withCommits(tree, "author.name", "author.email");
   }
 
   static List<ModelObject> read(ParsedEvent event) {
     Fields fields = event.fields();
-    return Pushes.read(
+    return PushReader.read(
         event,
-        new Pushes.Details(
+        new PushReader.Details(
             event.time().eventTime(),
             fields.text(GitLabPayloads.DEFAULT_BRANCH),
             fields.firstText("checkout_sha", "after"),

@@ -11,7 +11,7 @@ import dev.hookline.provider.Delivery;
 import dev.hookline.provider.ExtractedEvent;
 import dev.hookline.provider.Hmac;
 import dev.hookline.provider.Identification;
-import dev.hookline.provider.Labels;
+import dev.hookline.provider.LabelValidator;
 import dev.hookline.provider.NormalizedEvent.Credit;
 import dev.hookline.provider.NormalizedEvent.Subject;
 import dev.hookline.provider.OutgoingWebhook;
@@ -32,16 +32,18 @@ import java.util.OptionalLong;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** PagerDuty's webhooks v3, from its developer documentation. */
+/** The provider for PagerDuty's v3 webhooks, based on its developer documentation. */
 public final class PagerDutyProvider implements Provider {
-  /** The provider's name. */
   public static final String NAME = "pagerduty";
 
   private static final String ID = "X-Webhook-Id";
   private static final String SUBSCRIPTION = "X-Webhook-Subscription";
   private static final String SIGNATURE = "X-PagerDuty-Signature";
 
-  /** Matches one entry of a comma-separated list. Other entries may have other versions. */
+  /**
+   * Matches a {@code v1} signature in the header's comma-separated list, which may also have
+   * signatures of other versions.
+   */
   private static final Pattern V1 = Pattern.compile("\\bv1=(\\p{XDigit}{64})\\b");
 
   private static final String EVENT_ID = "event.id";
@@ -91,14 +93,14 @@ public final class PagerDutyProvider implements Provider {
       return new Identification.Unidentified(e.getMessage());
     }
     String type = fields.string(TYPE);
-    if (!Labels.isLabel(type)) {
+    if (!LabelValidator.isLabel(type)) {
       return new Identification.Unidentified(
-          Labels.errorMessage("the body's field " + TYPE, type.isEmpty()));
+          LabelValidator.errorMessage("the body's field " + TYPE, type.isEmpty()));
     }
     return new Identification.Identified(
         eventId(fields, type, delivery.body()),
-        delivery.headers().first(SUBSCRIPTION).filter(Labels::isLabel).orElse(""),
-        delivery.headers().first(ID).filter(Labels::isLabel).orElse(""),
+        delivery.headers().first(SUBSCRIPTION).filter(LabelValidator::isLabel).orElse(""),
+        delivery.headers().first(ID).filter(LabelValidator::isLabel).orElse(""),
         type);
   }
 
@@ -113,12 +115,12 @@ public final class PagerDutyProvider implements Provider {
   }
 
   /**
-   * Returns the body's id, which all subscriptions share; if it is invalid, a hash of type and
-   * body.
+   * Returns the event id in the body, which is the same for all webhook subscriptions. If that id
+   * is invalid, returns a hash of type and body.
    */
   private static String eventId(Fields fields, String type, byte[] body) {
     String id = fields.string(EVENT_ID);
-    return Labels.isLabel(id) ? id : ContentHash.ofEvent(type, body);
+    return LabelValidator.isLabel(id) ? id : ContentHash.ofEvent(type, body);
   }
 
   @Override

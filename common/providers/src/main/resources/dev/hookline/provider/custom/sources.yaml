@@ -113,7 +113,7 @@ sources:
   custom-woocommerce:
     signature: header:X-WC-Webhook-Signature
     handshake: woocommerce
-    # The delivery id is the same for all deliveries of one second.
+    # All deliveries within one second have the same delivery id, so the body's id is added.
     id: [header:X-WC-Webhook-Delivery-ID, id]
     type: header:X-WC-Webhook-Topic
     time: date_modified_gmt
@@ -141,7 +141,7 @@ sources:
     each: batch
     id: messageId
     type: [type, event]
-    # The SDK for Node.js sets only the second, unless the caller gives a time.
+    # The SDK for Node.js sets only originalTimestamp, unless the caller gives a time.
     time: timestamp|originalTimestamp
     retriesDiffer: true
   custom-posthog:
@@ -160,5 +160,5 @@ sources:
     id: [id, source]
     type: type
     time: time
-    # The same event has other bytes in another mode, and a retry may have a new trace context.
+    # The same event has different bytes in binary and structured mode, and a retry may have a new trace context.
     retriesDiffer: true

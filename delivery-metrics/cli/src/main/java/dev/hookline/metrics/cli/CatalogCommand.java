@@ -17,7 +17,7 @@ import dev.hookline.panels.ConfiguredSourceReader;
 import dev.hookline.panels.ParameterException;
 import dev.hookline.panels.PeopleVisibility;
 import dev.hookline.reports.correction.CorrectionCheck;
-import dev.hookline.reports.panel.KnownNames;
+import dev.hookline.reports.panel.NameLookup;
 import dev.hookline.reports.panel.PanelFilter;
 import dev.hookline.reports.setup.Assumptions;
 import dev.hookline.reports.setup.CatalogDocument;
@@ -33,7 +33,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code hookline catalog}. */
+/** The {@code hookline catalog} command, which validates, applies and shows catalogs. */
 @Command(
     name = "catalog",
     description = "Define deployments, incidents, services, people and teams.",
@@ -67,7 +67,7 @@ public final class CatalogCommand {
     }
     CatalogTable table = new CatalogTable(installation);
     ClickHouseClient analyst = installation.analyst();
-    CatalogCheck.warnings(document, new KnownNames(analyst))
+    CatalogCheck.warnings(document, new NameLookup(analyst))
         .forEach(warning -> terminal.log("warning: " + warning));
 
     CatalogTable.Stored stored = table.read(document.organisation());
@@ -146,12 +146,11 @@ public final class CatalogCommand {
       @Mixin InstallationOption installationOption) {
     Installation installation = installationOption.load(context);
     ClickHouseClient analyst = installation.analyst();
-    KnownNames names = new KnownNames(analyst);
+    NameLookup names = new NameLookup(analyst);
     Map<String, Set<String>> configured =
         new ConfiguredSourceReader(installation.firstAdmin()).read();
     Set<String> known = new TreeSet<>(names.organisations());
-    // As on the page, the default is an organisation with events, or else a configured
-    // organisation.
+    // As on the web page, the default is the organisation with events, or else the configured one.
     boolean defaultsToConfigured = org.isEmpty() && known.isEmpty() && configured.size() == 1;
     known.addAll(configured.keySet());
     PanelFilter filter;

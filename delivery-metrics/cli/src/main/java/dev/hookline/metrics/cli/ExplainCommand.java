@@ -23,7 +23,9 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code hookline explain}. */
+/**
+ * The {@code hookline explain} command, which lists the objects that a metric counts and excludes.
+ */
 @Command(
     name = "explain",
     description = "List what a metric includes and excludes, and why.",
@@ -69,7 +71,7 @@ public final class ExplainCommand extends JsonCommand {
             .get(ParameterException.requireKnown("metric", metric, Panels.explanations().keySet()));
     Installation installation = loadInstallation();
     try (Progress progress = terminal.progress("querying")) {
-      progress.setStep("ClickHouse");
+      progress.accept("ClickHouse");
       PanelFilter panelFilter = filter.load(installation, "", explanation.parameters());
       ExplanationResult result =
           new PanelReader(installation.analyst(), PeopleVisibility.VISIBLE)

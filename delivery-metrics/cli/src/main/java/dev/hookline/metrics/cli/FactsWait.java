@@ -11,12 +11,15 @@ import dev.hookline.status.Health;
 import java.time.Duration;
 import java.time.Instant;
 
-/** Tells the user whether the metrics show a change of objects or of a catalog. */
+/**
+ * Waits until the metrics reflect a change of objects or of the catalog, and tells the user whether
+ * they do.
+ */
 final class FactsWait {
 
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
-  /** An import can bring years of a large repository. */
+  /** The timeout after an import, which can add years of a large repository. */
   private static final Duration TIMEOUT_AFTER_IMPORT = Duration.ofMinutes(10);
 
   private FactsWait() {}
@@ -49,7 +52,7 @@ final class FactsWait {
             .isPresent();
     if (hasWorker) {
       try (Progress progress = terminal.progress("metrics")) {
-        reading = facts.await(org, changedAt, timeout, Sleeper.SYSTEM, progress::setStep);
+        reading = facts.await(org, changedAt, timeout, Sleeper.SYSTEM, progress);
       }
     }
     if (reading.includes(changedAt)) {
@@ -66,7 +69,10 @@ final class FactsWait {
     reading.failures().forEach(failure -> terminal.log("warning: " + failure.line()));
   }
 
-  /** The worker does so later, and after a new catalog or an erasure only within an hour. */
+  /**
+   * Recomputes the findings right away, because the worker would take up to an hour to do so after
+   * a new catalog or an erasure.
+   */
   private static void updateFindings(Installation installation, FactProgress.Reading reading) {
     for (String org : reading.organisations().keySet()) {
       installation

@@ -4,7 +4,7 @@ import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.panels.ConfiguredSourceReader;
 import dev.hookline.panels.ParameterException;
-import dev.hookline.reports.panel.KnownNames;
+import dev.hookline.reports.panel.NameLookup;
 import dev.hookline.reports.panel.PanelFilter;
 import java.time.Instant;
 import java.util.Map;
@@ -58,11 +58,11 @@ final class FilterOptions {
   private String tz;
 
   /**
-   * Validates the options. Names must occur in the stored events.
+   * Validates the options and returns the filter. Each name must occur in the stored events.
    *
-   * @param period such as week; empty for the default
-   * @param parameters the query's parameters; a filter needs its parameter: repo_id, team or
-   *     service
+   * @param period the grouping period, such as week; empty for the default
+   * @param parameters the parameters of the query. An option is refused unless the query has the
+   *     matching parameter: repo_id, team or service.
    * @throws HooklineException if an option is invalid
    */
   PanelFilter load(Installation installation, String period, Set<String> parameters) {
@@ -77,11 +77,11 @@ final class FilterOptions {
   }
 
   /**
-   * Validates options by their names, such as {@code org}. That one must be given, but may be
-   * empty.
+   * Validates options that are given by name, and returns the filter. The map must contain {@code
+   * org}, whose value may be empty.
    */
   static PanelFilter parse(Installation installation, Map<String, String> options) {
-    KnownNames names = new KnownNames(installation.analyst());
+    NameLookup names = new NameLookup(installation.analyst());
     try {
       if (!options.get("org").isEmpty()) {
         validateOrg(options.get("org"), names.organisations(), installation);

@@ -38,7 +38,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code hookline import}. */
+/** The {@code hookline import} command, which imports history from GitHub, GitLab or Jira. */
 @Command(
     name = "import",
     description = "Import history from GitHub, GitLab, Jira or a git clone.",
@@ -90,7 +90,8 @@ public final class ImportCommand extends JsonCommand {
     ImportPlan plan = plan(config, org, terminal);
     Secret secret = new Secret(installation.webhookSecret(org, source, context.environment()));
     StoredEventsWait.run(installation, terminal);
-    // Secrets print as a mask, so a new token continues the same import.
+    // The journal is named after the arguments. toString() masks secrets, so an import with a new
+    // token resumes the same journal.
     String identity =
         List.of(installation.clickhouse(), config, org, source, names, since).toString();
     Path journal =
@@ -100,8 +101,7 @@ public final class ImportCommand extends JsonCommand {
     Importer.Result result;
     try (Progress progress = terminal.progress("import")) {
       Importer importer =
-          new Importer(
-              org, installation.auditor(), gateway, journal, terminal::log, progress::setStep);
+          new Importer(org, installation.auditor(), gateway, journal, terminal::log, progress);
       if (full) {
         importer.forgetLastImport();
       }
@@ -142,7 +142,7 @@ public final class ImportCommand extends JsonCommand {
       if (!erasures.isEmpty()) {
         StoredEventsWait.run(installation, terminal);
         try (Progress progress = terminal.progress("erase")) {
-          erasures.sweepNew(progress::setStep);
+          erasures.sweepNew(progress);
         }
       }
     }

@@ -28,7 +28,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code hookline import git}. */
+/** The {@code hookline import git} command, which imports the commits and tags of a local clone. */
 @Command(
     name = "git",
     description = "Import a clone's commits and tags, for lead time and deployment frequency.",
@@ -112,7 +112,10 @@ public final class ImportGitCommand extends JsonCommand {
     return secret;
   }
 
-  /** Sends what an installation lacks of a clone, and prints how much that was. */
+  /**
+   * Sends the clone's commits and tags that the installation does not have yet, and prints a
+   * summary.
+   */
   public static GitImport.Result importInto(
       Installation installation, CliContext context, GitClone git, String org, Terminal terminal)
       throws IOException, InterruptedException {
@@ -131,9 +134,7 @@ public final class ImportGitCommand extends JsonCommand {
         new GatewaySender(gateway, new Secret(secret), Sleeper.SYSTEM, terminal::log);
     GitImport.Result result;
     try (Progress progress = terminal.progress("import")) {
-      result =
-          new GitImport(git, org, sender, terminal::log, progress::setStep)
-              .run(stored, Instant.now());
+      result = new GitImport(git, org, sender, terminal::log, progress).run(stored, Instant.now());
     }
     terminal.print(
         "%s, branch %s: sent %s of %s commits, and %s of %s tags"

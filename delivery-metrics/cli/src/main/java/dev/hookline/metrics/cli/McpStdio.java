@@ -10,7 +10,7 @@ import java.io.OutputStream;
 import java.util.concurrent.CountDownLatch;
 import reactor.core.publisher.Mono;
 
-/** The SDK's transport on stdin and stdout, with a way to wait for its end. */
+/** The MCP SDK's transport on stdin and stdout, extended by a way to wait until it is closed. */
 final class McpStdio extends StdioServerTransportProvider {
   private final CountDownLatch closed = new CountDownLatch(1);
 
@@ -28,8 +28,15 @@ final class McpStdio extends StdioServerTransportProvider {
     super.setSessionFactory(transport -> factory.create(new WatchedTransport(transport, closed)));
   }
 
-  private record WatchedTransport(McpServerTransport delegate, CountDownLatch closed)
-      implements McpServerTransport {
+  private static final class WatchedTransport implements McpServerTransport {
+    private final McpServerTransport delegate;
+    private final CountDownLatch closed;
+
+    WatchedTransport(McpServerTransport delegate, CountDownLatch closed) {
+      this.delegate = delegate;
+      this.closed = closed;
+    }
+
     @Override
     public Mono<Void> sendMessage(JSONRPCMessage message) {
       return delegate.sendMessage(message);

@@ -29,7 +29,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code hookline panel}. */
+/** The {@code hookline panel} command, which prints a panel as a text table. */
 @Command(
     name = "panel",
     description = "Print metrics about delivery, reviews, CI and issues.",
@@ -61,7 +61,7 @@ public final class PanelCommand extends JsonCommand {
     Panel panel = panels.get(ParameterException.requireKnown("panel", name, panels.keySet()));
     Installation installation = loadInstallation();
     try (Progress progress = terminal.progress("querying")) {
-      progress.setStep("ClickHouse");
+      progress.accept("ClickHouse");
       PanelFilter panelFilter = filter.load(installation, period, panel.parameters());
       PanelReader reader = new PanelReader(installation.analyst(), PeopleVisibility.VISIBLE);
       ResultTable table = reader.panel(panel, panelFilter);
@@ -69,7 +69,8 @@ public final class PanelCommand extends JsonCommand {
       terminal.printLine(panel.caption());
       terminal.print("");
       terminal.printTable(TextTable.of(table), "no data");
-      // On the page, a chart of delivery stands below the notes of the DORA metrics.
+      // The web page shows the delivery charts below the notes on the DORA metrics, so print those
+      // notes too.
       boolean isChartOfDelivery =
           !panel.chart().equals(Panels.VALUE_CHART) && panel.page().equals("delivery");
       List<Warning> warnings = reader.warnings(panel, panelFilter);
@@ -93,7 +94,10 @@ public final class PanelCommand extends JsonCommand {
     return ExitCode.OK;
   }
 
-  /** Returns the findings of a table of services or teams, which the page shows in the cells. */
+  /**
+   * Returns a line for each finding in a table of services or teams. The web page shows these
+   * findings inside the cells.
+   */
   private static List<String> findings(ResultTable table) {
     List<String> lines = new ArrayList<>();
     for (List<Cell> row : table.rows()) {

@@ -11,7 +11,7 @@ import dev.hookline.panels.PanelHeader;
 import dev.hookline.panels.ResultTable;
 import dev.hookline.reports.api.ReadOperation;
 import dev.hookline.reports.panel.ExplanationResult;
-import dev.hookline.reports.panel.KnownNames;
+import dev.hookline.reports.panel.NameLookup;
 import dev.hookline.reports.panel.PanelFilter;
 import dev.hookline.reports.panel.PanelReader;
 import dev.hookline.reports.panel.PanelResult;
@@ -48,9 +48,10 @@ public final class MetricsConsolePlugin implements ConsolePlugin {
   private static final int MAX_CANDIDATES = 200;
 
   /**
-   * What the filters offer.
+   * The values that the page's filters offer.
    *
-   * @param eventsOnly whether the organisation has sources, and none feeds the delivery metrics
+   * @param eventsOnly whether the organisation has sources, but none that feeds the delivery
+   *     metrics
    */
   record Choices(
       @JsonUnwrapped OrganisationChoices organisations,
@@ -59,10 +60,10 @@ public final class MetricsConsolePlugin implements ConsolePlugin {
       Set<String> repos,
       Set<String> services) {}
 
-  /** A panel's rows, and the filter in words. */
+  /** A panel's rows, and a description of the filter that was applied. */
   record PanelAnswer(String filter, PanelResult table) {}
 
-  /** A search result, and the tag that the page shows for each state of a change. */
+  /** A search result, and the status label that the page shows for each state of a change. */
   record SearchAnswer(
       @JsonUnwrapped SearchResult result, Map<ChangeState, TracePage.Status> tags) {}
 
@@ -105,7 +106,7 @@ public final class MetricsConsolePlugin implements ConsolePlugin {
     String org = organisations.org();
     Set<String> sources = new TreeSet<>(new OrganisationReader(request.clickhouse()).sources(org));
     sources.addAll(request.configured().connected(org));
-    KnownNames names = new KnownNames(request.clickhouse());
+    NameLookup names = new NameLookup(request.clickhouse());
     return new Choices(
         organisations,
         !sources.isEmpty() && sources.stream().noneMatch(Setup::feedsMetrics),
@@ -165,7 +166,7 @@ public final class MetricsConsolePlugin implements ConsolePlugin {
 
   private static PanelFilter filter(ApiRequest request) {
     return PanelFilter.parse(
-        request.parameters(), new KnownNames(request.clickhouse()), Instant.now());
+        request.parameters(), new NameLookup(request.clickhouse()), Instant.now());
   }
 
   private static PanelReader reader(ApiRequest request) {

@@ -4,7 +4,7 @@ import dev.hookline.console.ConsoleBrowser;
 import dev.hookline.console.ConsolePlugin;
 import dev.hookline.panels.PeopleVisibility;
 import dev.hookline.reports.panel.HtmlReport;
-import dev.hookline.reports.panel.KnownNames;
+import dev.hookline.reports.panel.NameLookup;
 import dev.hookline.reports.panel.PanelFilter;
 import dev.hookline.reports.panel.PanelReader;
 import dev.hookline.schema.MigratedDatabase;
@@ -14,7 +14,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Map;
 
-/** A browser on consoles with the delivery metrics, which also opens the HTML report. */
+/** A test browser for consoles with the delivery metrics. It can also open the HTML report. */
 final class MetricsBrowser extends ConsoleBrowser {
   private final Path directory;
 
@@ -32,6 +32,6 @@ final class MetricsBrowser extends ConsoleBrowser {
   /** Returns the filter of an organisation's pages. */
   PanelFilter filter(String org) {
     return PanelFilter.parse(
-        Map.of("org", org, "to", to()), new KnownNames(analyst()), Instant.now());
+        Map.of("org", org, "to", to()), new NameLookup(analyst()), Instant.now());
   }
 }

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The web page in a real Chromium, on four weeks of a simulated organisation. */
+/** Tests the web page in a real Chromium, with four weeks of a simulated organisation. */
 class WebPageIT {
   @RegisterExtension
   static final ServersExtension SERVERS = ServersExtension.with(ServerType.CLICKHOUSE);
@@ -50,7 +50,10 @@ class WebPageIT {
   private static final String BLUE =
       "{\"id\": \"2\", \"service\": \"orders\", \"environment\": \"blue\"}";
 
-  /** No worker runs, so the facts would be behind after 30 seconds. */
+  /**
+   * Fakes a current watermark. No worker runs, so the facts would otherwise be behind after 30
+   * seconds.
+   */
   private static final String FACTS_STAY_CURRENT =
       "CREATE OR REPLACE VIEW fact_progress AS SELECT '' AS org, now64(3) - 10 AS current_at";
 
@@ -79,7 +82,8 @@ class WebPageIT {
                 HOSTILE_PULL_REQUEST
                     .replace("11,\"number\":1", "12,\"number\":2")
                     .replace("2020-", "2021-"))
-            // Without activity, the review queue would only count them.
+            // Add a recent edit, because the review queue counts inactive pull requests without
+            // listing them.
             .flatMap(body -> Stream.of(body, editedAt(monday, body)))
             .map(
                 body ->
@@ -258,7 +262,7 @@ class WebPageIT {
         .anyMatch(
             row ->
                 row.matches(
-                    "Deployment statusesNone yet.*Without the GitHub App, tick.*Lead time"));
+                    "Deployment statusesNone yet.*not use the GitHub App, tick.*Lead time"));
     assertThat(browser.texts("#setup-gitlab .note").get(0)).contains("missed deliveries");
     assertThat(browser.texts("#setup-workflows .word strong"))
         .containsExactly("Deploy", "Release " + HTML);
@@ -280,9 +284,10 @@ class WebPageIT {
         .isEqualTo("organisation: calm\nproduction: [blue]");
   }
 
-  /** A second console reads through a proxy, so that the test decides when ClickHouse is back. */
   @Test
   void withoutClickHouseThePageSaysSoAndRecovers() {
+    // A second console reads through a proxy, so that the test controls when ClickHouse is
+    // reachable.
     try (FaultyProxy proxy = FaultyProxy.to(URI.create(SERVERS.clickHouse().httpUrl()).getPort())) {
       int port = console.startConsole(proxy.httpUrl(), PeopleVisibility.VISIBLE);
       browser.open("http://127.0.0.1:" + port + "/?page=pipeline");

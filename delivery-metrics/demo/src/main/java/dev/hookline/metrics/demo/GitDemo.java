@@ -17,7 +17,7 @@ import dev.hookline.panels.Panel;
 import dev.hookline.panels.PeopleVisibility;
 import dev.hookline.panels.ResultTable;
 import dev.hookline.panels.TimeRange;
-import dev.hookline.reports.panel.KnownNames;
+import dev.hookline.reports.panel.NameLookup;
 import dev.hookline.reports.panel.PanelFilter;
 import dev.hookline.reports.panel.PanelReader;
 import dev.hookline.reports.panel.Panels;
@@ -36,7 +36,7 @@ import java.util.List;
 /** Imports a clone, and prints its DORA metrics and the findings. */
 final class GitDemo {
 
-  /** Keeps the clone apart from the simulated company. */
+  /** The organisation into which the clone is imported, separate from the simulated company. */
   private static final String ORG = "local";
 
   private static final ZoneId UTC = ZoneId.of("UTC");
@@ -61,7 +61,10 @@ final class GitDemo {
     this.git = git;
   }
 
-  /** Starts the local stack and imports. Without {@code exit}, blocks until the stack stops. */
+  /**
+   * Starts the local stack and imports the clone. Unless {@code exit} is set, it then blocks until
+   * the stack stops.
+   */
   void runOnNewStack(boolean exit) throws IOException, InterruptedException {
     try (Supervisor stack = Demo.start(context, terminal)) {
       run(stack.installation(), exit);
@@ -73,14 +76,16 @@ final class GitDemo {
     }
   }
 
-  /** Uses an installation that is up. With {@code exit}, the caller then stops it. */
+  /**
+   * Runs the demo on a running installation. {@code exit} means that the caller will then stop it.
+   */
   void run(Installation installation, boolean exit) throws IOException, InterruptedException {
     long start = System.nanoTime();
     ImportGitCommand.importInto(installation, context, git, ORG, terminal);
     StoredEventsWait.run(installation, terminal);
     terminal.log("waiting for the worker to link the commits to the tags");
     Instant now = MetricsDemo.awaitFacts(installation);
-    // As 'hookline import git' does, so that the findings can be printed at once.
+    // Compute the findings now, as 'hookline import git' does, so that they can be printed at once.
     installation.writer().ifPresent(writer -> new FindingStore(writer).update(ORG, now));
     terminal.log("imported and computed in " + (System.nanoTime() - start) / 1_000_000_000 + " s");
     RepositoryIdentity repository = countedAs(installation);
@@ -113,9 +118,12 @@ final class GitDemo {
     printNextSteps(installation, filter, exit);
   }
 
-  /** Returns the repository that the clone counts as: a known repository with its name, if any. */
+  /**
+   * Returns the repository under which the clone's facts are stored. That is an already known
+   * repository with the same name, or otherwise the clone itself.
+   */
   private RepositoryIdentity countedAs(Installation installation) {
-    return new KnownNames(installation.analyst())
+    return new NameLookup(installation.analyst())
         .repositories(ORG).entrySet().stream()
             .filter(known -> known.getKey().equalsIgnoreCase(git.remote().name()))
             .map(known -> new RepositoryIdentity(known.getValue(), known.getKey()))
@@ -124,8 +132,8 @@ final class GitDemo {
   }
 
   /**
-   * Returns a period that covers the deployments and at least 90 days. If the last deployment is
-   * old, the period ends there.
+   * Returns a filter whose period covers the given deployment days and at least 90 days. If the
+   * last deployment is over 90 days old, the period ends there instead of today.
    */
   private PanelFilter filter(RepositoryIdentity repository, List<LocalDate> newestFirst) {
     LocalDate to = LocalDate.now(UTC).plusDays(1);

@@ -12,13 +12,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A merged pull request or a direct commit.
+ * A merged pull request, or a commit pushed directly to the default branch (a direct commit).
  *
- * @param index a small number that tells it from the repository's other changes
+ * @param index a small number that identifies the change within its repository, for use in bit sets
  * @param request null for a direct commit
  * @param commits its own commits, as far as pushes list them. A direct commit has only itself.
  * @param paths the changed files, as {@link Commit#paths}; empty if they are unknown
- * @param isPromotion whether it only moves merged changes to another branch
+ * @param isPromotion whether the pull request only carries already merged changes to another
+ *     branch, such as from develop to main
  */
 public record Change(
     int index,
@@ -28,14 +29,20 @@ public record Change(
     boolean isPromotion) {
   private static final Duration MAX_COMMIT_AGE = Duration.ofDays(365);
 
-  /** The direct commits, the merged pull requests and the clone's commits, each oldest first. */
+  /**
+   * Sorts direct commits first, then merged pull requests, then commits known only from a clone.
+   * Each group is sorted oldest first.
+   */
   public static final Comparator<Change> ORDER =
       Comparator.comparing(Change::isFromClone)
           .thenComparing(Change::request, Comparator.nullsFirst(PullRequestHistory.BY_MERGE))
           .thenComparing(Change::mergedAt)
           .thenComparing(Change::sha);
 
-  /** Returns when a commit was written. A date over a year before its push is not believed. */
+  /**
+   * Returns a commit's author date, or its push time if the author date is over a year earlier and
+   * therefore implausible.
+   */
   public static Instant writtenAt(Commit commit) {
     return commit.authoredAt().isAfter(commit.pushedAt().minus(MAX_COMMIT_AGE))
         ? commit.authoredAt()
@@ -43,34 +50,39 @@ public record Change(
   }
 
   /**
-   * Returns whether it is a direct commit such as {@code Revert "Add search (#12)"}. Such a commit
-   * gets no row, because it names a pull request. It still takes its original back.
+   * Returns whether this is a direct commit that reverts a pull request, such as {@code Revert "Add
+   * search (#12)"}. Like any commit that names a pull request, it gets no row, but it still marks
+   * the original change as reverted.
    */
-  public boolean isOnlyRevert() {
+  public boolean isDirectRevertOfRequest() {
     return request == null
         && !isFromClone()
         && !commits.get(0).mentions().pullRequestNumbers().isEmpty();
   }
 
-  /** Returns whether only a clone has this commit. Its committer date stands for a push. */
+  /**
+   * Returns whether this change is a commit known only from an imported clone. Its committer date
+   * is then used as the push time.
+   */
   public boolean isFromClone() {
     return request == null && commits.get(0).origin().source().equals(CloneObjects.SOURCE);
   }
 
   /**
-   * Returns whether a deployment only repeats the committer date of this commit of a clone, as a
-   * lightweight tag on it does. Nothing is then known about how long the commit waited.
+   * Returns whether the time from this change to its deployment is unknown. This is the case if the
+   * change comes from a clone and the deployment time is just its committer date, as with a
+   * lightweight tag on the commit.
    */
   public boolean hasUnknownWaitUntil(Instant deployedAt) {
     return isFromClone() && deployedAt.equals(mergedAt());
   }
 
-  /** Returns its merge commit, or the direct commit; empty if it is unknown. */
+  /** Returns the hash of the merge commit or the direct commit; empty if it is unknown. */
   public String sha() {
     return request == null ? commits.get(0).sha() : request.sha();
   }
 
-  /** Returns the branch that it went into. */
+  /** Returns the branch that this change was merged or pushed into. */
   public String base() {
     return request == null ? commits.get(0).branch() : request.latest().baseRef();
   }
@@ -85,7 +97,10 @@ public record Change(
     return request == null ? commits.get(0).pushedAt() : request.end();
   }
 
-  /** Returns what its description and then its commits refer to. */
+  /**
+   * Returns the references found in the pull request's description, if there is one, followed by
+   * those in each commit message.
+   */
   public List<Mentions> mentions() {
     return Stream.concat(
             Stream.ofNullable(request).map(merged -> merged.latest().mentions()),

@@ -20,15 +20,15 @@ final class ChangeFinder {
   private final Map<Key, Integer> indexes = new HashMap<>();
   private final PushLog log;
   private final BranchLog branchLog;
-  private final Branches branches;
+  private final BranchAnalyzer branches;
 
-  private ChangeFinder(History history, Branches branches) {
+  private ChangeFinder(History history, BranchAnalyzer branches) {
     this.log = history.log();
     this.branchLog = history.branches();
     this.branches = branches;
   }
 
-  static Relation<Change> changesOf(History history, Branches branches) {
+  static Relation<Change> changesOf(History history, BranchAnalyzer branches) {
     ChangeFinder finder = new ChangeFinder(history, branches);
     Relation<Change> provided =
         history
@@ -38,11 +38,14 @@ final class ChangeFinder {
             .derive(finder::directCommitsOf)
             .plus(history.requests().merged().derive(request -> List.of(finder.of(request))));
     return provided.plus(
-        GitChanges.select(history, branches, provided)
+        CloneCommitSelector.select(history, branches, provided)
             .derive(commit -> List.of(finder.of(commit))));
   }
 
-  /** The commits of a push after its last merge commit may be direct commits. */
+  /**
+   * Returns the direct commits in a push to the default branch. Only commits listed after the last
+   * merge commit of a pull request qualify.
+   */
   private List<Change> directCommitsOf(BranchPush push) {
     List<Change> changes = new ArrayList<>();
     for (Commit commit : push.commits()) {
@@ -62,7 +65,10 @@ final class ChangeFinder {
         .anyMatch(push::equals);
   }
 
-  /** A merge is no change. Neither is a commit that names its pull request, except for a revert. */
+  /**
+   * Returns whether a commit can be a change of its own. Merge commits cannot, nor can commits that
+   * name a pull request, unless they are reverts.
+   */
   private boolean isDirectCommit(Commit commit) {
     boolean namesRequest = !commit.mentions().pullRequestNumbers().isEmpty();
     boolean isRevert = !commit.mentions().revertedTitle().isEmpty();
@@ -91,7 +97,7 @@ final class ChangeFinder {
     boolean listsBranch =
         !head.equals(request.sha())
             && cameWithMerge.stream().anyMatch(commit -> commit.sha().equals(head));
-    // A fast-forward makes no commit, so all of the branch's commits arrive as they are.
+    // A fast-forward creates no commit, so all of the branch's commits land unchanged.
     List<Commit> landed = head.equals(request.sha()) ? ownCommits : cameWithMerge;
     List<String> paths =
         pathsOf(
@@ -106,7 +112,10 @@ final class ChangeFinder {
         branches.isPromotion(request));
   }
 
-  /** A change keeps its index when its pull request or its commits change. */
+  /**
+   * Returns the index of a change, assigning the next free number on first use. The index stays the
+   * same when the pull request or its commits are updated.
+   */
   private int indexOf(Key key) {
     return indexes.computeIfAbsent(key, unused -> indexes.size());
   }

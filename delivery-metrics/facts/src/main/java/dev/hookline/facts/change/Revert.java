@@ -12,17 +12,17 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/** A change that takes another change back. */
+/** A reverting change, paired with the original change that it undoes. */
 public record Revert(Change change, Change original) {
 
   private static final Comparator<Change> BY_TIME =
       Comparator.comparing(Change::mergedAt).thenComparing(Change::sha).thenComparing(Change.ORDER);
 
   /**
-   * Finds the reverts by the commit or pull request that they name, or else by their title. They
-   * are listed oldest first.
+   * Returns a supplier of the repository's current reverts, oldest first. The original is
+   * identified by the commit or pull request that the revert names, or else by its title.
    */
-  public static Supplier<List<Revert>> allOf(Changes changes) {
+  public static Supplier<List<Revert>> allOf(ChangeRegistry changes) {
     Index<String, Change> byTitle = changes.all().indexAll(Revert::titlesOf, BY_TIME);
     return changes
         .all()
@@ -32,7 +32,7 @@ public record Revert(Change change, Change original) {
   }
 
   /**
-   * Maps each reverted change to its first revert. A revert that was reverted is left out.
+   * Maps each reverted change to its first revert, ignoring reverts that were themselves reverted.
    *
    * @param reverts oldest first
    * @param applies whether a reverting change counts
@@ -53,7 +53,8 @@ public record Revert(Change change, Change original) {
     return byOriginal;
   }
 
-  private static List<Revert> of(Change change, Changes changes, Index<String, Change> byTitle) {
+  private static List<Revert> of(
+      Change change, ChangeRegistry changes, Index<String, Change> byTitle) {
     List<Change> originals = namedOriginals(changes, change);
     String title = change.mentions().get(0).revertedTitle();
     if (originals.isEmpty() && !title.isEmpty()) {
@@ -66,7 +67,7 @@ public record Revert(Change change, Change original) {
     return originals.stream().map(original -> new Revert(change, original)).toList();
   }
 
-  private static List<Change> namedOriginals(Changes changes, Change change) {
+  private static List<Change> namedOriginals(ChangeRegistry changes, Change change) {
     String repository = changes.history().repository().name();
     List<Change> originals = new ArrayList<>();
     for (Mentions mentions : change.mentions()) {

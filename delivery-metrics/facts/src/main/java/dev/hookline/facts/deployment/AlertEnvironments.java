@@ -10,23 +10,34 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Finds the environments of alerts. It caches its decisions, and is not thread-safe. */
+/**
+ * Determines an alert's environment from its labels, and whether that is production. Decisions are
+ * cached, so the class is not thread-safe.
+ */
 public final class AlertEnvironments {
-  /** The label whose value is more often a product than an environment. */
+  /**
+   * The {@code namespace} label, which is treated specially because it names a product more often
+   * than an environment.
+   */
   public static final String NAMESPACE = "namespace";
 
-  /** The value of a label, and whether its alerts count. An unknown environment counts. */
+  /**
+   * An alert's environment, and the label that named it. Alerts count as incidents if the
+   * environment is production or unclassified.
+   */
   public record Environment(String label, String name, boolean counts, DecidedBy decidedBy) {}
 
   private final Catalog catalog;
   private final Map<List<String>, Environment> decisions = new HashMap<>();
 
-  /** Decides with the words of a catalog. */
   public AlertEnvironments(Catalog catalog) {
     this.catalog = catalog;
   }
 
-  /** Returns the first label with a known value, or else the first label, or else an empty name. */
+  /**
+   * Returns the environment from the first environment label whose value can be classified. Falls
+   * back to the first such label that is set, and then to an empty name.
+   */
   public Environment of(ServiceAlert alert) {
     String service = catalog.incidents().serviceOf(alert);
     Environment unknown = new Environment("", "", true, DecidedBy.NOBODY);
@@ -47,12 +58,17 @@ public final class AlertEnvironments {
     List<Catalog.Service> services =
         catalog.services().stream().filter(service -> service.isCalled(serviceName)).toList();
     Patterns words = wordsFor(label);
-    ProductionStatus status = new Environments(words, services).decide(name);
+    ProductionStatus status = new EnvironmentClassifier(words, services).decide(name);
     boolean counts = status.isProduction() || status.decidedBy() == DecidedBy.NOBODY;
     return new Environment(label, name, counts, status.decidedBy());
   }
 
-  /** A catalog's {@code !*} would exclude the cluster of each region and each namespace. */
+  /**
+   * Returns the production patterns that apply to a label. For {@code cluster} and {@code
+   * namespace}, a catch-all such as {@code !*} is dropped, because it would exclude every regional
+   * cluster and every namespace. For {@code namespace}, defaults that match common product names
+   * are dropped too.
+   */
   private Patterns wordsFor(String label) {
     if (!label.equals(NAMESPACE) && !label.equals("cluster")) {
       return catalog.production();

@@ -4,12 +4,13 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The first deployment of a service that contains a change.
+ * Links a change to the first deployment of a service that contains it.
  *
  * @param key the {@link Service#keyOf key} of the deployment
  * @param linkMethod "commit" if the deployment certainly contains the change; "time" if that rests
  *     on a guess, even if a later deployment certainly contains the change
- * @param isOld whether an unreported deployment probably brought the change earlier
+ * @param isOld whether the change was merged so long before the first known rollout that an
+ *     unreported deployment probably shipped it
  */
 public record DeploymentLink(
     String service,
@@ -20,7 +21,7 @@ public record DeploymentLink(
     boolean isOld) {
 
   /** Returns whether another link of the same service is equal apart from its rollout. */
-  public boolean showsAs(@Nullable DeploymentLink other) {
+  public boolean equalsIgnoringRollout(@Nullable DeploymentLink other) {
     return other != null
         && deployment.equals(other.deployment)
         && linkMethod.equals(other.linkMethod)

@@ -6,8 +6,20 @@ import dev.hookline.facts.graph.PullRequestHistory;
 import dev.hookline.model.Commit;
 import java.util.stream.Stream;
 
-/** The rule {@code by: merge}: each pull request goes live when it is merged into a branch. */
-record MergeDeployments(History history, Catalog.Rule rule, ProductionStatus production) {
+/**
+ * Implements the {@code by: merge} rule, under which each pull request merged into the deployed
+ * branch is a deployment.
+ */
+final class MergeDeployments {
+  private final History history;
+  private final Catalog.Rule rule;
+  private final ProductionStatus production;
+
+  MergeDeployments(History history, Catalog.Rule rule, ProductionStatus production) {
+    this.history = history;
+    this.rule = rule;
+    this.production = production;
+  }
 
   Stream<Deployment> find() {
     return history.requests().byNumber().stream()

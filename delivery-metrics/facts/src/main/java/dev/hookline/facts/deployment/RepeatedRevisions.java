@@ -1,13 +1,16 @@
 package dev.hookline.facts.deployment;
 
 import dev.hookline.model.DeploymentReport;
-import dev.hookline.model.Reconciliations;
+import dev.hookline.model.FluxReportIds;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** A report of Flux is no deployment if the previous report of its target has the same revision. */
+/**
+ * Filters out Flux reports that have the same revision as the previous report for the same target,
+ * because they deploy nothing new.
+ */
 final class RepeatedRevisions {
   private RepeatedRevisions() {}
 
@@ -16,9 +19,9 @@ final class RepeatedRevisions {
     Map<String, String> revisionByTarget = new HashMap<>();
     List<DeploymentReport> deployments = new ArrayList<>();
     for (DeploymentReport report : reports) {
-      if (Reconciliations.includes(report)) {
+      if (FluxReportIds.isFromFlux(report)) {
         String revision = report.commit().isEmpty() ? report.deployedVersion() : report.commit();
-        String previous = revisionByTarget.put(Reconciliations.targetOf(report), revision);
+        String previous = revisionByTarget.put(FluxReportIds.targetOf(report), revision);
         if (revision.equals(previous)) {
           continue;
         }

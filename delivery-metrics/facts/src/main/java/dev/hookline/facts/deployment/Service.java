@@ -2,7 +2,7 @@ package dev.hookline.facts.deployment;
 
 import dev.hookline.facts.catalog.Catalog;
 import dev.hookline.facts.change.Change;
-import dev.hookline.facts.change.Changes;
+import dev.hookline.facts.change.ChangeRegistry;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -22,11 +22,13 @@ public final class Service {
   private final List<String> directories;
   private final List<Service> excluded = new ArrayList<>();
   private final BitSet covered;
-  private final Changes changes;
+  private final ChangeRegistry changes;
   private final List<Deployment> deployments = new ArrayList<>();
 
-  /** A service without an entry in the catalog has all files of the repository. */
-  Service(String name, List<Catalog.Service> entries, Changes changes) {
+  /**
+   * Creates a service from its catalog entries. Without entries, it covers the whole repository.
+   */
+  Service(String name, List<Catalog.Service> entries, ChangeRegistry changes) {
     this.name = name;
     this.changes = changes;
     this.team = commonTeam(entries.stream().map(Catalog.Service::team));
@@ -43,7 +45,10 @@ public final class Service {
     this.covered = changes.touching(directories);
   }
 
-  /** Returns its name. Services that are deployed together have the name of their repository. */
+  /**
+   * Returns the service's name. A group of services that are deployed together is named after its
+   * repository.
+   */
   public String name() {
     return name;
   }
@@ -53,18 +58,23 @@ public final class Service {
     return team;
   }
 
-  /** Returns the team of several services; empty if they have no team, or several teams. */
+  /**
+   * Returns the only non-empty team name in the stream; empty if there is none or more than one.
+   */
   public static String commonTeam(Stream<String> teams) {
     List<String> distinct = teams.filter(team -> !team.isEmpty()).distinct().toList();
     return distinct.size() == 1 ? distinct.get(0) : "";
   }
 
-  /** Returns whether it is, or includes, the service with this name. Ignores case. */
+  /**
+   * Returns whether the name refers to this service or, for a group, to one of its members. Ignores
+   * case.
+   */
   public boolean isCalled(String serviceName) {
     return names.contains(ServiceDirectory.lower(serviceName));
   }
 
-  /** Returns the keys of the Jira projects that the catalog gives it. */
+  /** Returns the keys of the Jira projects that the catalog assigns to this service. */
   public List<String> projects() {
     return projects;
   }
@@ -91,7 +101,7 @@ public final class Service {
   }
 
   /** Returns the changes of its repository. */
-  public Changes changes() {
+  public ChangeRegistry changes() {
     return changes;
   }
 
@@ -100,7 +110,10 @@ public final class Service {
     return deployments;
   }
 
-  /** Returns whether a change touches its paths. A change with unknown files touches all paths. */
+  /**
+   * Returns whether a change touches this service's paths. A change whose files are unknown touches
+   * all paths.
+   */
   public boolean covers(Change change) {
     return covers(change.index());
   }
@@ -115,13 +128,16 @@ public final class Service {
     return directories.stream().anyMatch(directory -> touches(path, directory));
   }
 
-  /** A changed path that is itself a directory stands for any file below it. */
+  /**
+   * Returns whether a changed path may affect a directory. A path that is itself a directory means
+   * that any file below it may have changed.
+   */
   static boolean touches(String path, String directory) {
     boolean isDirectory = path.isEmpty() || path.endsWith("/");
     return path.startsWith(directory) || (isDirectory && directory.startsWith(path));
   }
 
-  /** Returns a new set of the indexes of the changes that it covers. */
+  /** Returns a new set with the indexes of the changes that belong to this service. */
   public BitSet covered() {
     return (BitSet) covered.clone();
   }
@@ -135,7 +151,9 @@ public final class Service {
     return covered.get(changeIndex);
   }
 
-  /** Leaves the changes of another service of its repository to that service. */
+  /**
+   * Removes from this service the changes that belong to another service of the same repository.
+   */
   void exclude(Service other) {
     covered.andNot(other.covered);
     excluded.add(other);

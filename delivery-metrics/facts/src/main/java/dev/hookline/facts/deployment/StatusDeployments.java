@@ -14,11 +14,14 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/** The rule {@code by: deployment_status}: the provider reports each deployment's statuses. */
+/**
+ * Implements the {@code by: deployment_status} rule, which builds each deployment from the statuses
+ * that the provider reports for it.
+ */
 final class StatusDeployments {
   private static final Set<String> FAILURES = Set.of("failure", "error");
 
-  /** This state only says that a newer deployment took over. */
+  /** The state that means only that a newer deployment has replaced this deployment. */
   private static final String INACTIVE = "inactive";
 
   private static final Comparator<DeploymentStatus> STATUS_ORDER =
@@ -28,12 +31,15 @@ final class StatusDeployments {
 
   private final History history;
   private final Catalog.Rule rule;
-  private final Environments environments;
+  private final EnvironmentClassifier environments;
   private final PullRequestRuns pullRequestRuns;
   private final HelperJobs helperJobs;
 
   private StatusDeployments(
-      History history, Catalog.Rule rule, Environments environments, Patterns deployingJobs) {
+      History history,
+      Catalog.Rule rule,
+      EnvironmentClassifier environments,
+      Patterns deployingJobs) {
     this.history = history;
     this.rule = rule;
     this.environments = environments;
@@ -43,10 +49,14 @@ final class StatusDeployments {
   }
 
   /**
-   * Returns the deployments in their order. The first status of each stands for all its statuses.
+   * Returns a supplier of the current deployments, sorted by {@link Deployment#ORDER}. Each
+   * deployment is derived once, when the rule runs for its first status.
    */
   static Supplier<List<Deployment>> find(
-      History history, Catalog.Rule rule, Environments environments, Patterns deployingJobs) {
+      History history,
+      Catalog.Rule rule,
+      EnvironmentClassifier environments,
+      Patterns deployingJobs) {
     StatusDeployments finder = new StatusDeployments(history, rule, environments, deployingJobs);
     Relation<DeploymentStatus> statuses = history.repository().relation(DeploymentStatus.class);
     Index<String, DeploymentStatus> byId =
@@ -92,7 +102,8 @@ final class StatusDeployments {
   }
 
   private static Deployment.Progress progress(List<DeploymentStatus> statuses, Instant createdAt) {
-    // After 90 days GitHub keeps only the last status. Only a success ever becomes inactive.
+    // After 90 days, GitHub keeps only the last status. Only successful deployments become
+    // inactive, so this one must have succeeded.
     if (statuses.stream().allMatch(status -> status.state().equals(INACTIVE))) {
       return Deployment.Progress.success(createdAt);
     }

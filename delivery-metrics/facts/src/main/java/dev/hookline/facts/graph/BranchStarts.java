@@ -11,29 +11,30 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Guesses where branches start. The push that creates a branch lists the new commits, but not the
- * commit that they follow.
+ * Guesses which commit a branch was cut from. The push that creates a branch lists the new commits,
+ * but not their parent.
  *
- * <p>A branch is long-lived if it is the default branch, is a release branch, or had pull requests
- * merged into it. Its guessed start is an edge of the graph. Any other branch is a topic branch,
- * and gets no such edge: the push that merges a topic branch tells what the merge brings. Its start
- * matters only if it is deployed itself, as a hotfix is.
+ * <p>A branch is long-lived if it is the default branch or a release branch, or if pull requests
+ * were merged into it. Its guessed starting point becomes an edge of the commit graph. Any other
+ * branch is a topic branch and gets no such edge, because the push that merges it lists its commits
+ * anyway. The starting point of a topic branch matters only if the branch itself is deployed, as
+ * with a hotfix.
  */
 public final class BranchStarts {
 
   /**
-   * What is known about a topic branch whose first parent no event names.
+   * The evidence for guessing the starting point of a topic branch, when no event states it.
    *
    * @param at when the branch was first seen, or rewritten
    * @param baseSha the commit of its base branch at that time; empty if it is unknown
    * @param isHotfix whether the catalog's {@code hotfixes} match the name of the branch
-   * @param isForMainLine false if its pull request goes into another branch than the default branch
-   *     or the development branch, such as a branch for maintenance
+   * @param isForMainLine whether the base is the default branch or the development branch, rather
+   *     than, for example, a maintenance branch
    */
   public record UnknownStart(Instant at, String baseSha, boolean isHotfix, boolean isForMainLine) {}
 
   private final BranchLog branches;
-  private final PullRequests requests;
+  private final PullRequestIndex requests;
   private final String defaultBranch;
   private final Catalog catalog;
   private final Index<String, PullRequestChange> statesByBranch;
@@ -42,7 +43,7 @@ public final class BranchStarts {
   BranchStarts(
       Dataflow flow,
       BranchLog branches,
-      PullRequests requests,
+      PullRequestIndex requests,
       String defaultBranch,
       Catalog catalog) {
     this.branches = branches;
@@ -55,11 +56,14 @@ public final class BranchStarts {
             .indexEach(
                 (request, index) ->
                     request.states().forEach(state -> index.accept(request.branch(), state)),
-                PullRequests.STATE_ORDER);
+                PullRequestIndex.STATE_ORDER);
     this.developmentBranch = flow.watch(this::findDevelopmentBranch);
   }
 
-  /** Release branches are cut from the base of most merged pull requests. */
+  /**
+   * Returns the development branch, from which release branches are assumed to be cut. It is the
+   * non-release branch into which the most pull requests were merged.
+   */
   private String findDevelopmentBranch() {
     Map<String, Integer> merges = requests.mergeCounts();
     return merges.keySet().stream()
@@ -71,7 +75,7 @@ public final class BranchStarts {
         .orElse(defaultBranch);
   }
 
-  /** Returns whether a push is to a long-lived branch, also to a former default branch. */
+  /** Returns whether a push is to a long-lived branch, including a former default branch. */
   boolean isLongLived(BranchPush push) {
     return push.onDefaultBranch() || isLongLived(push.branch());
   }
@@ -84,7 +88,8 @@ public final class BranchStarts {
 
   /**
    * Returns whether a push is to the default branch, the development branch or a release branch.
-   * Teams do not rewrite these branches, but they do rebase the lower branch of a stack.
+   * Teams do not rewrite these branches, whereas they do rebase other long-lived branches, such as
+   * the base of stacked pull requests.
    */
   boolean isShared(BranchPush push) {
     return push.onDefaultBranch()
@@ -103,7 +108,10 @@ public final class BranchStarts {
     return unknownStart(push.branch(), push.at()).baseSha();
   }
 
-  /** The base is named by the next event of the branch's pull request, or is the default branch. */
+  /**
+   * Collects the evidence about where a topic branch starts. Its base is taken from the first pull
+   * request event for the branch at or after {@code at}, or else is the default branch.
+   */
   UnknownStart unknownStart(String branch, Instant at) {
     Optional<PullRequestChange> next =
         statesByBranch.from(branch, state -> !state.at().isBefore(at)).findFirst();

@@ -7,33 +7,91 @@ import dev.hookline.model.Push;
 import java.util.function.Predicate;
 
 /**
- * What happened in a repository. It follows the repository's objects through their {@link
- * Dataflow}, except for a clone's objects and the default branch.
- *
- * @param git what was imported from its clones
+ * The pushes, pull requests and commit graph of one repository. The repository's {@link Dataflow}
+ * keeps them up to date as objects change. The imported clone and the default branch are read only
+ * once, so a change to either needs a new history.
  */
-public record History(
-    RepositoryObjects repository,
-    String defaultBranch,
-    CloneObjects git,
-    PushLog log,
-    PullRequests requests,
-    BranchLog branches,
-    BranchStarts starts,
-    CommitGraph graph) {
+public final class History {
+  private final RepositoryObjects repository;
+  private final String defaultBranch;
+  private final CloneObjects git;
+  private final PushLog log;
+  private final PullRequestIndex requests;
+  private final BranchLog branches;
+  private final BranchStarts starts;
+  private final CommitGraph graph;
+
+  private History(
+      RepositoryObjects repository,
+      String defaultBranch,
+      CloneObjects git,
+      PushLog log,
+      PullRequestIndex requests,
+      BranchLog branches,
+      BranchStarts starts,
+      CommitGraph graph) {
+    this.repository = repository;
+    this.defaultBranch = defaultBranch;
+    this.git = git;
+    this.log = log;
+    this.requests = requests;
+    this.branches = branches;
+    this.starts = starts;
+    this.graph = graph;
+  }
 
   /** Derives the history from a repository's objects. */
   public static History of(RepositoryObjects objects, Predicate<Push> isByBot, Catalog catalog) {
     String defaultBranch = objects.defaultBranch();
     CloneObjects git = objects.readClone();
     PushLog log = new PushLog(objects, git, isByBot);
-    PullRequests requests = new PullRequests(objects, log);
+    PullRequestIndex requests = new PullRequestIndex(objects, log);
     BranchLog branches = new BranchLog(log, requests.merged(), git, catalog.mergeSubjects());
     BranchStarts starts =
         new BranchStarts(objects.flow(), branches, requests, defaultBranch, catalog);
-    Relation<Edge> edges = new Edges(objects, log, requests, branches, starts).derive(git);
+    Relation<Edge> edges = new EdgeBuilder(objects, log, requests, branches, starts).derive(git);
     CommitGraph graph = new CommitGraph(objects.flow(), edges);
     return new History(objects, defaultBranch, git, log, requests, branches, starts, graph);
+  }
+
+  /** Returns the repository's objects. */
+  public RepositoryObjects repository() {
+    return repository;
+  }
+
+  /** Returns the default branch at the time when this history was created. */
+  public String defaultBranch() {
+    return defaultBranch;
+  }
+
+  /** Returns the commits and tags that were imported from clones of the repository. */
+  public CloneObjects git() {
+    return git;
+  }
+
+  /** Returns the reported pushes and their commits. */
+  public PushLog log() {
+    return log;
+  }
+
+  /** Returns the repository's pull requests. */
+  public PullRequestIndex requests() {
+    return requests;
+  }
+
+  /** Returns the pushes by branch, including those that are inferred from merges. */
+  public BranchLog branches() {
+    return branches;
+  }
+
+  /** Returns the heuristics that guess which commit a branch was cut from. */
+  public BranchStarts starts() {
+    return starts;
+  }
+
+  /** Returns the commit graph. */
+  public CommitGraph graph() {
+    return graph;
   }
 
   /** Returns the dataflow of the repository. */

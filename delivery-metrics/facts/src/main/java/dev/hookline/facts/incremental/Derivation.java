@@ -8,12 +8,14 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Runs a rule for each item of a relation. The items are kept in chunks, and a chunk runs again as
- * a whole: a record of lookups for each single item would need much more memory. The first chunks
- * have one item each, so in a test no neighbour hides a read that was not recorded.
+ * Applies a rule to each item of a relation, and reruns it when something that it read changes.
+ *
+ * <p>Lookups are recorded per chunk of items, and a chunk is rerun as a whole, because recording
+ * them per item would need much more memory. The first chunks hold only one item each, so that in
+ * small tests an unrecorded read is not masked by another item's rerun.
  *
  * @param <R> a result of the rule
- * @param <K> what is kept of a result
+ * @param <K> what is stored for a result, such as the result itself or an action that retracts it
  */
 final class Derivation<T, R, K> {
   private static final int MAX_CHUNK_SIZE = 64;
@@ -22,7 +24,7 @@ final class Derivation<T, R, K> {
     final List<T> items = new ArrayList<>();
     List<K> kept = List.of();
     Lookups lookups = Lookups.NONE;
-    boolean hasOtherItems;
+    boolean itemsChanged;
   }
 
   private final List<Chunk> chunks = new ArrayList<>();
@@ -31,7 +33,10 @@ final class Derivation<T, R, K> {
   private final Function<T, List<R>> rule;
   private final BiFunction<List<K>, List<R>, List<K>> replace;
 
-  /** Takes a function that replaces what a chunk has kept by the chunk's new results. */
+  /**
+   * Subscribes to the input. When a chunk is rerun, {@code replace} receives the chunk's stored
+   * values and its new results, and returns the values to store.
+   */
   Derivation(
       Dataflow flow,
       Relation<T> input,
@@ -56,16 +61,16 @@ final class Derivation<T, R, K> {
 
   void refresh() {
     for (int i = chunks.size() - 1; !leaving.isEmpty(); i--) {
-      chunks.get(i).hasOtherItems |= chunks.get(i).items.removeIf(this::leaves);
+      chunks.get(i).itemsChanged |= chunks.get(i).items.removeIf(this::leaves);
     }
     Lookups changed = flow.changed();
     for (Chunk chunk : chunks) {
-      if (chunk.hasOtherItems || chunk.lookups.intersects(changed)) {
+      if (chunk.itemsChanged || chunk.lookups.intersects(changed)) {
         List<R> results = new ArrayList<>();
         chunk.lookups =
             flow.record(() -> chunk.items.forEach(item -> results.addAll(rule.apply(item))));
         chunk.kept = replace.apply(chunk.kept, results);
-        chunk.hasOtherItems = false;
+        chunk.itemsChanged = false;
       }
     }
     chunks.removeIf(chunk -> chunk.items.isEmpty());
@@ -78,7 +83,7 @@ final class Derivation<T, R, K> {
     }
     Chunk last = chunks.get(chunks.size() - 1);
     last.items.add(item);
-    last.hasOtherItems = true;
+    last.itemsChanged = true;
   }
 
   private boolean leaves(T item) {

@@ -17,11 +17,14 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Says who is behind an organisation's accounts, and in which teams they were. Immutable. */
+/**
+ * An immutable directory that maps an organisation's accounts to people, and people to their teams
+ * over time.
+ */
 public final class People {
 
   /**
-   * Who is behind an account.
+   * The person, bot or coding agent behind an account.
    *
    * @param login the newest login; empty if no event named the account
    * @param kind human, bot or agent (a coding agent such as Copilot)
@@ -41,15 +44,18 @@ public final class People {
   private final Map<String, Account> newestAccounts = new TreeMap<>();
   private final Map<String, Account> accountByLogin = new HashMap<>();
 
-  /** The accounts that have had a login which no account has now. The last user comes last. */
+  /** Maps each login that is no longer in use to the accounts that had it, oldest first. */
   private final Map<String, List<Account>> formerUsers = new HashMap<>();
 
   private final NameIndex<Identity> byId = new NameIndex<>("account");
 
-  /** Each list starts with the smallest team. */
+  /** The memberships of each person, smallest team first. */
   private final NameIndex<List<Membership>> membershipsByPerson = new NameIndex<>("memberships");
 
-  /** No fact shows which account has a login. So two accounts can share a login at no cost. */
+  /**
+   * The identities by login. Change detection ignores which person has the login, because no fact
+   * shows that, so a login that moves between equivalent accounts causes no recomputation.
+   */
   private final NameIndex<Identity> byLogin =
       new NameIndex<>(
           "login", identity -> List.of(identity.login(), identity.kind(), spansOf(identity)));
@@ -72,7 +78,7 @@ public final class People {
       Catalog catalog, Collection<Account> accounts, Collection<TeamChange> teamChanges) {
     People people = new People(catalog);
     people.addAll(accounts.stream().sorted(OLDEST_FIRST).toList());
-    for (Membership membership : Memberships.of(catalog, teamChanges, people)) {
+    for (Membership membership : MembershipBuilder.of(catalog, teamChanges, people)) {
       people
           .membershipsByPerson
           .computeIfAbsent(membership.person(), person -> new ArrayList<>())
@@ -81,15 +87,19 @@ public final class People {
     return people;
   }
 
-  /** Returns who has this account. An unknown account is a human, unless the catalog lists it. */
+  /**
+   * Returns the identity behind an account id. An unknown account counts as a human, unless the
+   * catalog lists it as a bot or an agent.
+   */
   public Identity byId(String source, String accountId) {
     Identity known = byId.get(source + ":" + accountId);
     return known != null ? known : identify(source, accountId, List.of(""), false);
   }
 
   /**
-   * Returns who has this login or had it last, such as a commit's author. Ignores case. Facts may
-   * use the login, the kind and the teams of the result, but not its person.
+   * Returns the identity that has a login, or had it last, ignoring case. Facts may depend on the
+   * result's login, kind and teams, but not on its person, because changes to the person are not
+   * tracked for this lookup.
    *
    * @param markedAsBot whether the provider calls the account a bot; used if no account has the
    *     login
@@ -100,10 +110,10 @@ public final class People {
   }
 
   /**
-   * Returns the one team that someone's work counts for, so that the totals of the teams add up.
-   * That is their team at the time. Of several teams it is the service's team, or else the
-   * smallest: a nested team is smaller than its parent. Someone without a team works for the
-   * service's team.
+   * Returns the single team that someone's work counts for, so that team totals add up. This is the
+   * person's team at the given time, or the service's team if the person has none. For a member of
+   * several teams, the service's team is preferred, and then the smallest, which favours a nested
+   * team over its parent.
    *
    * @param serviceTeam the team of the service that the work is for; may be empty
    * @return one team, or none
@@ -119,8 +129,9 @@ public final class People {
   }
 
   /**
-   * Returns whether someone was in a team at a time, or joined a team later. A team's event has no
-   * time of its own, and can arrive long after the person became a colleague.
+   * Returns whether someone was in a team at a time, or joined a team later. Later memberships
+   * count because a membership event has no timestamp of its own, and can arrive long after the
+   * person joined the company.
    */
   public boolean isColleague(Identity identity, Instant at) {
     return membershipsByPerson.getOrDefault(identity.person(), List.of()).stream()
@@ -139,13 +150,13 @@ public final class People {
   public List<Membership> memberships() {
     return membershipsByPerson.all().values().stream()
         .flatMap(List::stream)
-        .sorted(Memberships.BY_PERSON)
+        .sorted(MembershipBuilder.BY_PERSON)
         .toList();
   }
 
   /**
-   * Returns whether a higher version of an account would change nothing: it is the account's newest
-   * state, and no other account has used its login later.
+   * Returns whether an account object matches the account's newest state, and no other account has
+   * taken over its login. Receiving it again with a higher version would then change nothing.
    */
   public boolean isCurrent(Account account) {
     Account newest = newestAccounts.get(idOf(account));
@@ -156,19 +167,25 @@ public final class People {
         && (owner == null || owner.accountId().equals(account.accountId()));
   }
 
-  /** Returns the indexes from which all answers come. */
+  /** Returns the indexes behind all lookups, so that two versions can be compared. */
   public List<NameIndex<?>> indexes() {
     return List.of(byId, byLogin, membershipsByPerson);
   }
 
-  /** Returns someone's memberships without the person. */
+  /**
+   * Returns someone's memberships with the person's name blanked, so that they can be compared
+   * across people.
+   */
   private List<Membership> spansOf(Identity identity) {
     return membershipsByPerson.getOrDefault(identity.person(), List.of()).stream()
         .map(span -> new Membership(span.team(), "", span.from(), span.until()))
         .toList();
   }
 
-  /** Returns the people that the catalog means by a team's member: a person or an account. */
+  /**
+   * Resolves a team member in the catalog, written as a person's name or as an account, to people.
+   * A login that is no longer in use resolves to everyone who had it.
+   */
   List<String> personsOf(String member) {
     int colon = member.indexOf(':');
     if (colon < 0) {
@@ -185,7 +202,10 @@ public final class People {
     return List.of((known != null ? known : byLogin(source, name, false)).person());
   }
 
-  /** A login can pass to another account. It then no longer means the accounts that gave it up. */
+  /**
+   * Indexes the accounts by id and by login. A former login keeps referring to an account only
+   * until another account takes it over.
+   */
   private void addAll(List<Account> oldestFirst) {
     oldestFirst.forEach(account -> newestAccounts.put(idOf(account), account));
     List<Account> named =
@@ -217,7 +237,10 @@ public final class People {
     byLogin.put(login, byId(account.origin().source(), account.accountId()));
   }
 
-  /** Takes the account's logins, newest first. The catalog's entry for the id wins over them. */
+  /**
+   * Builds the identity of an account from its id and its logins, newest first. When looking up the
+   * person in the catalog, an entry for the id takes precedence over entries for the logins.
+   */
   private Identity identify(
       String source, String accountId, List<String> logins, boolean markedAsBot) {
     String id = source + ":" + accountId;
@@ -234,7 +257,10 @@ public final class People {
     return new Identity(login, kindOf(names, login, isBot), person);
   }
 
-  /** The catalog decides first. Otherwise a bot with a well-known login is an agent. */
+  /**
+   * Returns "human", "bot" or "agent". The catalog's lists take precedence, and otherwise a bot
+   * with the login of a well-known coding agent is an agent.
+   */
   private String kindOf(List<String> names, String login, boolean isBot) {
     if (names.stream().anyMatch(bots::contains)) {
       return "bot";

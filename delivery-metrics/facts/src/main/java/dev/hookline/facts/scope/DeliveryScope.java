@@ -27,7 +27,11 @@ public final class DeliveryScope {
   private @Nullable DeliveryComputation computation;
 
   DeliveryScope(
-      String org, String name, People people, Set<RepositoryKey> repositories, Routes routes) {
+      String org,
+      String name,
+      People people,
+      Set<RepositoryKey> repositories,
+      RoutingTable routes) {
     this.org = org;
     this.name = name;
     this.people = people;
@@ -37,12 +41,15 @@ public final class DeliveryScope {
     this.routed = routes.objectsOf(name);
   }
 
-  /** Returns its repositories, with their clones. */
+  /** Returns the keys of the scope's repositories, including their imported clones. */
   public Set<RepositoryKey> repositories() {
     return repositories;
   }
 
-  /** Returns the number of its incidents, reports, incident issues and their transitions. */
+  /**
+   * Returns the number of objects routed to this scope: incidents, reports, and incident issues
+   * with their transitions.
+   */
   public int routedObjects() {
     return routed.size();
   }
@@ -54,7 +61,7 @@ public final class DeliveryScope {
    * @param objects the objects of {@link #repositories}, without their issues
    */
   public void compute(Collection<ModelObject> objects, FactSink sink) {
-    // The heap may not hold two computations.
+    // Release the old computation first, because the heap may be too small for two.
     computation = null;
     lookups =
         Lookups.ofNames(

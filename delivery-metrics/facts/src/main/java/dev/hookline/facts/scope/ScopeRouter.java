@@ -1,6 +1,6 @@
 package dev.hookline.facts.scope;
 
-import dev.hookline.facts.Names;
+import dev.hookline.facts.OrganisationDirectory;
 import dev.hookline.facts.catalog.Catalog;
 import dev.hookline.facts.catalog.Correction;
 import dev.hookline.facts.deployment.RepositoryNames;
@@ -24,31 +24,31 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Splits an organisation into delivery scopes, and finds the scopes that a change affects. One
- * router serves one catalog. Thread-safe.
+ * Splits an organisation into scopes, whose facts are computed independently, and finds the scopes
+ * that changed objects affect. A new catalog needs a new router. Thread-safe.
  *
- * <p>A scope is a repository with its clones, and with the repositories that are tied to it. Two
- * repositories are tied by GitOps, by a shared Jira project, or by a service that the API reports
- * for both. The scope has the key of one of its repositories as its name, such as {@code
- * github:12}. Each incident and report belongs to one scope. If it matches no repository, it
- * belongs to the scope with the empty name.
+ * <p>A scope consists of a repository, its imported clones, and any repositories tied to it by
+ * GitOps, by a shared Jira project, or by a service that the API reports for both. It is named
+ * after the key of one of its repositories, such as {@code github:12}. Each incident and report
+ * belongs to one scope; those that match no repository belong to the scope with the empty name.
  *
  * <p>A scope also depends on the accounts, repositories and services that its computation looked
- * up. So the caller computes each changed scope until {@link #recordLookups} returns true.
+ * up. These can change during the computation, so the caller must recompute a changed scope until
+ * {@link #recordLookups} returns true.
  */
 public final class ScopeRouter {
 
   /**
    * The effect of {@link #apply}.
    *
-   * @param scopes the scopes whose facts may differ, also new and vanished scopes
+   * @param scopes the scopes whose facts may have changed, including new and removed scopes
    * @param people whether the {@link PeopleFacts} differ; true for the first call
    */
   public record Changed(Set<String> scopes, boolean people) {}
 
   private final String org;
   private final Catalog catalog;
-  private final Routes routes;
+  private final RoutingTable routes;
   private final Set<Account> accounts = new HashSet<>();
   private final Set<TeamChange> teamChanges = new HashSet<>();
   private final Set<Repository> repositoryNames = new HashSet<>();
@@ -62,18 +62,19 @@ public final class ScopeRouter {
   public ScopeRouter(String org, Catalog catalog) {
     this.org = org;
     this.catalog = catalog;
-    this.routes = new Routes(catalog);
+    this.routes = new RoutingTable(catalog);
     this.people = People.of(catalog, List.of(), List.of());
   }
 
   /**
-   * Changes the objects that the scopes share. These are accounts, team changes, repositories,
-   * incidents, reports, issues that may be incidents, and the transitions of these issues. An
-   * object of a repository is needed only if a correction names its id.
+   * Applies changes to the organisation-wide objects, and returns the affected scopes. These
+   * objects are accounts, team changes, repositories, incidents, reports, and issues that may be
+   * incidents, with their transitions. Any other object needs to be passed only if a correction
+   * names its id.
    *
    * @param removed objects that were added before, and that are deleted or have a new version
-   * @param repositories keys that have objects, even if no {@link Repository} names them; may
-   *     repeat
+   * @param repositories the keys of repositories that have objects, even if there is no {@link
+   *     Repository} object for them; keys from earlier calls may be repeated
    */
   public synchronized Changed apply(
       Collection<ModelObject> removed,
@@ -160,9 +161,11 @@ public final class ScopeRouter {
   }
 
   /**
-   * Remembers which names the computation of a snapshot looked up.
+   * Records the names that a scope's computation looked up, so that a later change to any of them
+   * marks the scope as changed.
    *
-   * @return false if an answer has changed since the snapshot, so the scope must be computed again
+   * @return false if the result of a lookup has changed since the snapshot, so the scope must be
+   *     computed again
    */
   public synchronized boolean recordLookups(DeliveryScope computed) {
     if (computed.repositories().isEmpty() && computed.routedObjects() == 0) {
@@ -197,8 +200,9 @@ public final class ScopeRouter {
   }
 
   /**
-   * Returns whether objects only got a higher version, as with nearly every event. Versions decide
-   * who has a name, so each object must already have its name.
+   * Returns whether the new objects differ from the old only by a higher version, which is the case
+   * for nearly every event. Each object must also be the current owner of its name, because
+   * otherwise the higher version could transfer the name to it.
    */
   private static <T extends ModelObject> boolean areRepeated(
       List<T> oldObjects, List<T> newObjects, Function<T, List<?>> fields, Predicate<T> hasName) {
@@ -244,10 +248,14 @@ public final class ScopeRouter {
   }
 
   private Lookups changedSince(People previousPeople, ServiceDirectory previousDirectory) {
-    return new Names(previousPeople, previousDirectory).update(people, routes.directory());
+    return new OrganisationDirectory(previousPeople, previousDirectory)
+        .update(people, routes.directory());
   }
 
-  /** Returns whether there was anything to remove or add. */
+  /**
+   * Removes the old objects from a set and adds the new, and returns whether either list was
+   * non-empty.
+   */
   private static <T> boolean replace(Set<T> objects, List<T> oldObjects, List<T> newObjects) {
     oldObjects.forEach(objects::remove);
     objects.addAll(newObjects);

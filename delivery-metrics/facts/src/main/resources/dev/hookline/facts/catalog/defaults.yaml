@@ -1,10 +1,10 @@
-# What Hookline assumes that your words mean. Your catalog's entries come before these.
+# The built-in patterns with which Hookline classifies names. Your catalog's entries take precedence.
 #
 # In a pattern, * is any text and case is ignored. "* prod *" matches each name with the word prod.
 # A pattern that starts with ! excludes, and the first pattern that matches decides.
 # To turn off the defaults of a list, end your own list with "!*".
 
-# Environments. The provider's mark decides after your entries and before these.
+# Production environments. Your own entries are checked first, then the provider's flag, then these patterns.
 production:
   - "!* plan *"
   - "!* preview *"
@@ -44,8 +44,8 @@ deploying_jobs:
 rollback_workflows:
   ["!* or *", "!* and *", "!* with *", "rollback*", "roll back*", "!*deploy*", "* rollback *", "* roll back *"]
 
-# Words after the version of a tag. The tag counts only if its pattern has the word, as "v*-rc*" has.
-# Your catalog has no such key.
+# Words after a tag's version that mark a pre-release. Such a tag counts only if its pattern contains the word,
+# as in "v*-rc*". This key cannot be set in your catalog.
 pre_releases: [alpha, beta, rc, cr, pre, next, dev, prerelease, preview, canary, nightly, snapshot]
 
 incidents:
@@ -54,24 +54,24 @@ incidents:
   labels: [incident]
   # Titles, labels and components of the incidents that no deployment caused.
   external: [external, third-party]
-  # Severities of the alerts that are incidents. An alert without the label severity has the severity unset.
+  # Severities of the alerts that are incidents. An alert without a severity label has the severity "unset".
   severities: [critical, page, high, sev0, sev1, p0, p1, "!warning", "!low", "!info", "!none"]
   # Names of labels, not patterns. The first label that an alert has names its service.
   service_labels: [service, app, job, alertname]
-  # Names of labels, not patterns. The first label whose value the list production knows names an alert's environment.
+  # Names of labels, not patterns. An alert's environment is the first value that matches a production pattern.
   environment_labels: [environment, env, stage, cluster, namespace]
-  # Names of the alerts that join no incident. These are about the monitoring itself.
+  # Names of the alerts that do not count as incidents. These are about the monitoring itself.
   ignored_alerts: [DatasourceError, DatasourceNoData, Watchdog, InfoInhibitor]
 
-# A namespace often has the name of a product. In an alert's label namespace, the defaults of production that
-# match one of these words decide nothing. Your catalog has no such key, but your own entries of production decide.
+# A namespace is often named after a product, so default production patterns that match one of these words are
+# ignored for an alert's namespace label. This key cannot be set in your catalog, but your own production entries apply.
 product_words: [plan, pre, non, review]
 
 # Labels, branches and titles of the pull requests that repair production.
-# The word must come first, so "Document the hotfix process" is no hotfix.
+# The word must come first, so "Document the hotfix process" is not a hotfix.
 hotfixes: [hotfix, hotfix/*, hotfix-*, hotfix_*, "hotfix *", "hotfix:*", "hotfix(*", "hotfix!*", "[hotfix]*"]
 
-# Subjects of merge commits, which are no changes. They decide only if a commit's parents are not known.
+# Subjects of merge commits, which do not count as changes. They are used only if a commit's parents are not known.
 # "Merge X" and "Merge X into Y" are merges too, if X is a known branch.
 # So are "Merge #12", "Merge #12 #13", "Merge #12 into main" and "Merge #12: Title".
 merge_subjects:
@@ -80,7 +80,7 @@ merge_subjects:
    "Merge pull request '*", "Merge PR #*", "Merge https://*", "Merge ssh://*", "Merge git://*",
    "Merge github.com:*", "Merge gitlab.com:*"]
 
-# Branches that are cut from the line of development.
+# Release branches, which are assumed to be cut from the development branch.
 release_branches: [release*]
 
 issues:
@@ -93,7 +93,7 @@ issues:
   bugs: [bug]
 
 # Without events from Jira, a word such as SHOP-12 is the key of an issue, unless it starts with one of these.
-# Your catalog has no such key.
+# This key cannot be set in your catalog.
 standards:
   [AES, AGPL, BSD, CRC, CVE, CWE, ECMA, ES, GHSA, GMT, GO, GPL, GPT, HTTP, IEEE, ISO, JDK, JEP, JSR, LGPL, MD,
    MPL, PEP, PKCS, PR, PYSEC, RFC, RSA, RUSTSEC, SHA, SHA2, SHA3, TLS, UCS, UTC, UTF, X86]
@@ -104,10 +104,10 @@ agents:
    copilot-swe-agent, cursor, devin-ai-integration, gemini-code-assist, google-labs-jules, openhands-agent, sweep-ai]
 
 # Logins of bots that the provider does not mark. A login such as ReviewBot, with a capital B, is a bot too.
-# Your catalog has no such key: its bots adds an account, and its people makes an account human.
+# This key cannot be set in your catalog. List an account under "bots" to make it a bot, or under "people" to make it human.
 bot_logins: [renovate, dependabot, "*-bot", "*_bot"]
 
-# These lists change no number, and are no keys of a catalog. Setup asks you about the names that they match.
+# Setup asks you about the names that match these lists. They affect no metric, and cannot be set in your catalog.
 hints:
   alerts: ["*deadman*", "*heartbeat*", "*watchdog*", "* test alert *", "*always*firing*", "alertmanager*", "prometheus*"]
   exporters:

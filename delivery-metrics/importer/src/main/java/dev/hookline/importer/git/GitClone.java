@@ -16,24 +16,48 @@ import org.eclipse.jgit.lib.Repository;
 import org.eclipse.jgit.storage.file.FileRepositoryBuilder;
 import org.jspecify.annotations.Nullable;
 
-/**
- * An open clone. Nothing is fetched.
- *
- * @param branch the name of the default branch
- * @param tip its newest commit
- */
-public record GitClone(
-    Repository repository, RepositoryIdentity remote, String branch, ObjectId tip)
-    implements AutoCloseable {
-
+/** An open local git clone, with its identity and its default branch. Nothing is ever fetched. */
+public final class GitClone implements AutoCloseable {
   private static final List<String> USUAL_BRANCHES = List.of("main", "master", "trunk");
+
+  private final Repository repository;
+  private final RepositoryIdentity remote;
+  private final String branch;
+  private final ObjectId tip;
+
+  private GitClone(Repository repository, RepositoryIdentity remote, String branch, ObjectId tip) {
+    this.repository = repository;
+    this.remote = remote;
+    this.branch = branch;
+    this.tip = tip;
+  }
+
+  /** Returns JGit's repository, which {@link #close} closes. */
+  public Repository repository() {
+    return repository;
+  }
+
+  /** Returns the id and name under which the repository is imported. */
+  public RepositoryIdentity remote() {
+    return remote;
+  }
+
+  /** Returns the name of the default branch. */
+  public String branch() {
+    return branch;
+  }
+
+  /** Returns the newest commit of the default branch. */
+  public ObjectId tip() {
+    return tip;
+  }
 
   /**
    * Opens a working tree, a directory within one, or a bare repository.
    *
    * @param url replaces the remote's URL; may be empty
    * @param branch the default branch; empty to detect it
-   * @param warnings receives what makes the numbers less exact
+   * @param warnings receives problems that make the metrics less accurate, such as a shallow clone
    * @throws HooklineException if it is not a clone, or its identity or default branch is unknown
    */
   public static GitClone open(Path directory, String url, String branch, Consumer<String> warnings)
@@ -127,7 +151,7 @@ public record GitClone(
       Repository repository, String remote, String url, ObjectId tip, Consumer<String> warnings)
       throws IOException {
     String example = "--url https://git.example.org/acme/shop";
-    // No error quotes a URL, which may have a password.
+    // The error messages do not quote the URL, because it may contain a password.
     if (!url.isEmpty()) {
       return RepositoryIdentity.parse(url)
           .orElseThrow(

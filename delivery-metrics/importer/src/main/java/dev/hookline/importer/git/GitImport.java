@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.clients.gateway.OutgoingDelivery;
+import dev.hookline.clients.progress.ProgressListener;
 import dev.hookline.contract.ContentHash;
 import dev.hookline.provider.git.GitProvider;
 import java.io.IOException;
@@ -20,19 +21,23 @@ import java.util.function.Function;
 import org.eclipse.jgit.lib.ObjectId;
 
 /**
- * Sends the commits of a clone's default branch and tags, and then the tags and the branch's tip.
- * In that order, a killed import leaves no deployment without its commits.
+ * Imports a local clone. It first sends the commits of the default branch and of the tags, and then
+ * the tags and the branch's tip, so that an interrupted import leaves no deployment without its
+ * commits.
  */
 public final class GitImport {
 
-  /** A body of this size is stored, and fits the lowest {@code kafka.maxRecordSize}. */
+  /**
+   * Maximum size of an event's body. Up to this size, the payload is stored and fits the lowest
+   * allowed {@code kafka.maxRecordSize}.
+   */
   private static final int MAX_BODY_BYTES = 890 * 1024;
 
   private final GitClone git;
   private final String org;
   private final Consumer<OutgoingDelivery> gateway;
   private final Consumer<String> warnings;
-  private final Consumer<String> progress;
+  private final ProgressListener progress;
 
   /**
    * Stores the arguments without contacting any server.
@@ -47,7 +52,7 @@ public final class GitImport {
       String org,
       Consumer<OutgoingDelivery> gateway,
       Consumer<String> warnings,
-      Consumer<String> progress) {
+      ProgressListener progress) {
     this.git = git;
     this.org = org;
     this.gateway = gateway;
@@ -56,9 +61,9 @@ public final class GitImport {
   }
 
   /**
-   * What the clone has, and how much of it was sent.
+   * The numbers of commits and tags in the clone, and how many of them were sent.
    *
-   * @param tagTimes the time of each tag, by name
+   * @param tagTimes the time of each tag, by name /
    */
   public record Result(
       int commits,
@@ -73,9 +78,10 @@ public final class GitImport {
   }
 
   /**
-   * Sends what is not stored.
+   * Sends the commits and tags that are not stored yet.
    *
-   * @param now orders the states of a tag that was moved, and of the default branch
+   * @param now the time of the event with the refs, which decides the newest state of a moved tag
+   *     and of the default branch
    */
   public Result run(StoredHistory stored, Instant now) throws IOException {
     try (CommitReader reader = new CommitReader(git.repository())) {
@@ -103,9 +109,11 @@ public final class GitImport {
   }
 
   /**
-   * Sends the missing commits. The week is part of each event, and so of its id. The job drops
-   * duplicates for 7 days, and an import that cannot ask what is stored must not repeat an id later
-   * than that.
+   * Sends the missing commits, and returns their number.
+   *
+   * <p>The week number is part of each event, and therefore of its id. The job drops duplicates
+   * only for 7 days, so an import without access to ClickHouse, which sends everything again, must
+   * not reuse an older id.
    */
   private int sendCommits(
       CommitReader reader,
@@ -118,7 +126,7 @@ public final class GitImport {
         commitIds.stream().filter(commit -> !stored.hasCommit(commit, onDefaultBranch)).toList();
     int sent = 0;
     for (List<ObjectId> batch : CommitBatcher.of(missing)) {
-      progress.accept(sent + " of " + missing.size() + " commits sent");
+      progress.accept(sent + " of " + missing.size() + " commits sent", sent, missing.size());
       List<ObjectNode> commits = new ArrayList<>();
       for (ObjectId commit : batch) {
         commits.add(reader.read(commit, onDefaultBranch));
@@ -147,8 +155,8 @@ public final class GitImport {
   }
 
   /**
-   * Sends the elements as events. Halves the list until each payload is small enough to be stored,
-   * which a rebuild needs.
+   * Sends the elements as one or more events. The list is halved until each payload is small enough
+   * to be stored, because a rebuild needs the stored payloads.
    */
   private void send(
       String type, List<ObjectNode> elements, Function<List<ObjectNode>, ObjectNode> fields) {

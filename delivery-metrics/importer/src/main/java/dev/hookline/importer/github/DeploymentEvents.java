@@ -8,7 +8,7 @@ import static dev.hookline.reconciler.api.ApiFields.time;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.hookline.facts.deployment.Environments;
+import dev.hookline.facts.deployment.EnvironmentClassifier;
 import dev.hookline.importer.host.GraphQl;
 import dev.hookline.reconciler.api.ApiException;
 import java.time.Duration;
@@ -23,23 +23,23 @@ import java.util.function.IntFunction;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** The deployments of a repository, and their statuses. */
+/** Emits the webhook events for a repository's deployments and their statuses. */
 final class DeploymentEvents {
   private static final String QUERY = GraphQl.load("/statuses.graphql");
   private static final int BATCH_SIZE = 100;
   private static final Pattern RUN_PATH = Pattern.compile("/actions/runs/\\d+");
 
-  /** A deployment may wait 30 days for its approval. */
+  /** How long a deployment can change after its creation. It may wait 30 days for an approval. */
   static final Duration MAX_DURATION = Duration.ofDays(35);
 
-  /** The order of statuses within one second. */
+  /** The deployment states, in the order that is assumed for statuses within the same second. */
   private static final List<String> STATES =
       List.of(
           "waiting", "queued", "pending", "in_progress", "success", "failure", "error", "inactive");
 
   private DeploymentEvents() {}
 
-  static void emitAll(RepositoryEvents repository) {
+  static void emitAll(GitHubRepositoryStep repository) {
     List<JsonNode> deployments = list(repository);
     for (int from = 0; from < deployments.size(); from += BATCH_SIZE) {
       List<JsonNode> batch =
@@ -54,10 +54,10 @@ final class DeploymentEvents {
   }
 
   /**
-   * Lists the deployments that may be in production. Without the permission the list is empty, and
-   * the step "deployments" reports the error.
+   * Lists the deployments to production. If the token lacks the permission, the list is empty, and
+   * the "deployments" step reports the error.
    */
-  static List<JsonNode> inProduction(RepositoryEvents repository) {
+  static List<JsonNode> inProduction(GitHubRepositoryStep repository) {
     try {
       return list(repository).stream()
           .filter(deployment -> isProduction(repository, deployment))
@@ -70,15 +70,15 @@ final class DeploymentEvents {
     }
   }
 
-  private static boolean isProduction(RepositoryEvents repository, JsonNode deployment) {
+  private static boolean isProduction(GitHubRepositoryStep repository, JsonNode deployment) {
     boolean isMarked = deployment.path("production_environment").asBoolean();
     boolean isTransient = deployment.path("transient_environment").asBoolean();
-    return Environments.of(repository.catalog())
+    return EnvironmentClassifier.of(repository.catalog())
         .decide(deployment.path("environment").asText(), isMarked, isTransient && !isMarked)
         .isProduction();
   }
 
-  private static List<JsonNode> list(RepositoryEvents repository) {
+  private static List<JsonNode> list(GitHubRepositoryStep repository) {
     Instant createdSince = repository.createdSince(MAX_DURATION);
     List<JsonNode> found = new ArrayList<>();
     repository.forEach(
@@ -92,10 +92,11 @@ final class DeploymentEvents {
   }
 
   /**
-   * Reads statuses by GraphQL, by the deployment's node id. A deployment whose list is incomplete
-   * is left out.
+   * Reads the statuses of a batch of deployments through GraphQL, keyed by the deployment's node
+   * id. A deployment is left out if its list of statuses is incomplete.
    */
-  private static Map<String, JsonNode> statuses(RepositoryEvents repository, List<JsonNode> batch) {
+  private static Map<String, JsonNode> statuses(
+      GitHubRepositoryStep repository, List<JsonNode> batch) {
     List<String> ids =
         batch.stream()
             .filter(deployment -> deployment.hasNonNull("node_id"))
@@ -117,8 +118,11 @@ final class DeploymentEvents {
     return found;
   }
 
-  /** Returns a node for each of the first ids. Each failure halves their number. */
-  private static JsonNode queryStatuses(RepositoryEvents repository, List<String> ids) {
+  /**
+   * Queries the statuses for a prefix of the ids, and returns one node per queried id. The first
+   * attempt asks for all ids, and each retry for half as many.
+   */
+  private static JsonNode queryStatuses(GitHubRepositoryStep repository, List<String> ids) {
     IntFunction<String> request =
         failures -> {
           List<String> firstIds = ids.subList(0, Math.max(1, ids.size() >> failures));
@@ -128,7 +132,7 @@ final class DeploymentEvents {
   }
 
   private static void emit(
-      RepositoryEvents repository, JsonNode deployment, @Nullable JsonNode nodes) {
+      GitHubRepositoryStep repository, JsonNode deployment, @Nullable JsonNode nodes) {
     repository.emit(
         "deployment",
         time(deployment, "/created_at"),
@@ -139,7 +143,8 @@ final class DeploymentEvents {
                 ? repository.list("/deployments/" + id(deployment, "/id") + "/statuses")
                 : nodes.valueStream().map(DeploymentEvents::status))
             .toList();
-    // GitHub sends no webhook for this state. But after 90 days it may be the only status left.
+    // GitHub sends no webhook for the state "inactive", so it is emitted only if no other status is
+    // left, as can happen after 90 days.
     List<JsonNode> active =
         statuses.stream().filter(status -> !text(status, "/state").equals("inactive")).toList();
     Optional<JsonNode> run = runOf(repository, deployment, statuses);
@@ -153,11 +158,13 @@ final class DeploymentEvents {
   }
 
   /**
-   * Reads the run that deployed another branch to production, because it may only have planned a
-   * pull request. A webhook has the run, but the API has only its address in a status.
+   * Fetches the workflow run behind a production deployment of a non-default branch, because the
+   * run may only have been a plan for a pull request. A webhook includes the run, whereas the API
+   * has only its URL in a status. Returns empty for other deployments, or if the run is
+   * unavailable.
    */
   private static Optional<JsonNode> runOf(
-      RepositoryEvents repository, JsonNode deployment, List<JsonNode> statuses) {
+      GitHubRepositoryStep repository, JsonNode deployment, List<JsonNode> statuses) {
     if (deployment.path("ref").asText().equals(repository.defaultBranch())
         || !isProduction(repository, deployment)) {
       return Optional.empty();
@@ -178,8 +185,8 @@ final class DeploymentEvents {
   }
 
   /**
-   * Converts a status to the form of a webhook. GraphQL has no numeric id, so the id is made up. It
-   * only has to order one deployment's statuses.
+   * Converts a GraphQL status to the form of a webhook. GraphQL has no numeric id, so one is
+   * derived from the time and the state. It only has to order the statuses of one deployment.
    */
   private static JsonNode status(JsonNode node) {
     String state = text(node, "/state").toLowerCase(Locale.ROOT);

@@ -22,9 +22,9 @@ import java.util.function.Function;
 
 /** Plans the import of a GitHub organisation. */
 public final class GitHubImport {
-  private record StepKind(String name, Consumer<RepositoryEvents> work) {}
+  private record StepKind(String name, Consumer<GitHubRepositoryStep> work) {}
 
-  /** What the DORA metrics need. */
+  /** The steps that import the data for the DORA metrics. */
   private static final List<StepKind> DELIVERY =
       List.of(
           new StepKind("changes", GitHubPushSource::emitWithPullRequests),
@@ -49,11 +49,11 @@ public final class GitHubImport {
   private GitHubImport() {}
 
   /**
-   * Lists the steps. What the DORA metrics need comes first, for all repositories.
+   * Plans the steps. Those for the DORA metrics come first, for all repositories.
    *
-   * @param repositories their names; empty: all, the most recently pushed first
+   * @param repositories the names of the repositories; empty for all, most recently pushed first
    * @param since objects that have not changed since then are left out
-   * @param jobs whether to read the jobs of every workflow run, at one request for each run
+   * @param jobs whether to read the jobs of every workflow run, which takes one request per run
    */
   public static ImportPlan plan(
       GitHubApi api, List<String> repositories, Instant since, boolean jobs) {
@@ -74,9 +74,9 @@ public final class GitHubImport {
     for (List<StepKind> phase :
         List.of(DELIVERY, CONVERSATIONS, RUNS, jobs ? JOBS : List.<StepKind>of())) {
       for (String name : names) {
-        Function<MissingEventSender, RepositoryEvents> open =
+        Function<MissingEventSender, GitHubRepositoryStep> open =
             events ->
-                new RepositoryEvents(
+                new GitHubRepositoryStep(
                     api,
                     listed.computeIfAbsent(name, any -> api.get(api.repository(name))),
                     since,
@@ -101,8 +101,8 @@ public final class GitHubImport {
   }
 
   /**
-   * Returns false for a personal account. The request also verifies the credentials, and reads
-   * GitHub's clock.
+   * Returns whether the owner is an organisation rather than a personal account. The request also
+   * verifies the credentials and reads GitHub's clock.
    */
   private static boolean isOrganisation(GitHubApi api) {
     api.installation();

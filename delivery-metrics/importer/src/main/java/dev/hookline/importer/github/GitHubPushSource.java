@@ -20,11 +20,24 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The pushes and commits of a repository at GitHub. */
-record GitHubPushSource(RepositoryEvents repository) implements PushSource {
+/** Reads a repository's pushes and commits from GitHub's API, and emits them as push webhooks. */
+final class GitHubPushSource implements PushSource {
+  private final GitHubRepositoryStep repository;
 
-  /** Emits the pull requests first, because they name the branches. */
-  static void emitWithPullRequests(RepositoryEvents repository) {
+  GitHubPushSource(GitHubRepositoryStep repository) {
+    this.repository = repository;
+  }
+
+  @Override
+  public GitHubRepositoryStep repository() {
+    return repository;
+  }
+
+  /**
+   * Emits the pull requests and then the pushes. The pull requests come first, because they
+   * determine the branches whose pushes are read.
+   */
+  static void emitWithPullRequests(GitHubRepositoryStep repository) {
     GitHubPushSource source = new GitHubPushSource(repository);
     PullRequestEvents events = new PullRequestEvents(repository);
     PullRequestBranches branches = new PullRequestBranches(source);

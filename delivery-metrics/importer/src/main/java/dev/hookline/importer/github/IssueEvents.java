@@ -18,22 +18,22 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The events of issues, and the comments on issues and pull requests. */
+/** Emits the webhook events for issues, and for the comments on issues and pull requests. */
 final class IssueEvents {
   private static final Set<String> ACTIONS =
       Set.of("closed", "reopened", "labeled", "unlabeled", "assigned", "unassigned");
 
   private IssueEvents() {}
 
-  static void emitIncidents(RepositoryEvents repository) {
+  static void emitIncidents(GitHubRepositoryStep repository) {
     repository.forEach(
         "issue",
         list(repository).filter(issue -> isIncident(repository, issue)),
         issue -> emitIssue(repository, issue));
   }
 
-  /** Emits the other issues, and all comments. */
-  static void emitOtherIssues(RepositoryEvents repository) {
+  /** Emits the issues that are not incidents, and the comments on all issues and pull requests. */
+  static void emitOtherIssues(GitHubRepositoryStep repository) {
     Map<String, JsonNode> byNumber = new HashMap<>();
     List<JsonNode> olderIssues = new ArrayList<>();
     repository.forEach(
@@ -51,7 +51,7 @@ final class IssueEvents {
           }
         });
     if (!byNumber.isEmpty()) {
-      // Newest first, because GitHub ends a long list early.
+      // Newest first, because GitHub truncates long lists.
       emitComments(
           repository,
           "/issues/comments?sort=created&direction=desc&since=" + repository.since(),
@@ -65,12 +65,12 @@ final class IssueEvents {
   }
 
   private static void emitComments(
-      RepositoryEvents repository, String list, Map<String, JsonNode> issuesByNumber) {
+      GitHubRepositoryStep repository, String list, Map<String, JsonNode> issuesByNumber) {
     repository.forEach(
         "comment",
         repository.list(list),
         comment -> {
-          JsonNode issue = issuesByNumber.get(RepositoryEvents.number(comment, "/issue_url"));
+          JsonNode issue = issuesByNumber.get(GitHubRepositoryStep.number(comment, "/issue_url"));
           if (issue != null) {
             repository.emit(
                 "issue_comment",
@@ -82,12 +82,12 @@ final class IssueEvents {
   }
 
   /** Lists the issues oldest first, so that new issues do not shift the pages. */
-  private static Stream<JsonNode> list(RepositoryEvents repository) {
+  private static Stream<JsonNode> list(GitHubRepositoryStep repository) {
     return repository.list(
         "/issues?state=all&sort=created&direction=asc&since=" + repository.since());
   }
 
-  private static boolean isIncident(RepositoryEvents repository, JsonNode issue) {
+  private static boolean isIncident(GitHubRepositoryStep repository, JsonNode issue) {
     return !issue.hasNonNull("pull_request")
         && repository
             .catalog()
@@ -96,7 +96,7 @@ final class IssueEvents {
                 issue.at("/type/name").asText(), issue.path("labels").findValuesAsText("name"));
   }
 
-  private static void emitIssue(RepositoryEvents repository, JsonNode issue) {
+  private static void emitIssue(GitHubRepositoryStep repository, JsonNode issue) {
     List<JsonNode> changes =
         repository
             .list("/issues/" + id(issue, "/number") + "/events")
@@ -106,9 +106,8 @@ final class IssueEvents {
     ObjectNode state = copy(issue).without("closed_by");
     emitChange(repository, state, change("opened", issue.path("created_at"), issue.path("user")));
     changes.forEach(change -> emitChange(repository, state, change));
-    // An issue from another tracker may be closed without an event. An issue that was reopened
-    // after it
-    // was listed stays open.
+    // An issue that was migrated from another tracker may be closed without a "closed" event, so
+    // one is added, unless the issue was reopened after it was listed.
     if (text(issue, "/state").equals("closed")
         && !state.hasNonNull("closed_at")
         && changes.stream()
@@ -119,12 +118,13 @@ final class IssueEvents {
     }
   }
 
-  /** Builds an entry as in GitHub's list of an issue's events. */
+  /** Builds an entry in the format of GitHub's list of issue events. */
   private static JsonNode change(String action, JsonNode at, JsonNode actor) {
     return object("event", action, "created_at", at, "actor", actor);
   }
 
-  private static void emitChange(RepositoryEvents repository, ObjectNode state, JsonNode change) {
+  private static void emitChange(
+      GitHubRepositoryStep repository, ObjectNode state, JsonNode change) {
     String action = text(change, "/event");
     Instant at = time(change, "/created_at");
     if (action.equals("closed")) {
@@ -134,7 +134,7 @@ final class IssueEvents {
     }
     ObjectNode payload = copy(change).retain("label", "assignee").put("action", action);
     ObjectNode issue = state.deepCopy().put("updated_at", at.toString());
-    // The reason, such as not planned, belongs to the closed issue.
+    // The state reason, such as "not planned", applies only while the issue is closed.
     payload.set("issue", issue.hasNonNull("closed_at") ? issue : issue.without("state_reason"));
     repository.emit("issues", at, change.path("actor"), payload);
   }

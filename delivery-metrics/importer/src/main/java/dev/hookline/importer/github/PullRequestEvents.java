@@ -16,8 +16,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The events of pull requests, their reviews and their review comments. Each has the state at the
- * event's time, but the current title, labels, assignees and size.
+ * Emits the webhook events for pull requests, their reviews and their review comments. Each event
+ * has the pull request's state at that time, but its current title, labels, assignees and size.
  */
 final class PullRequestEvents {
   private static final Map<String, String> ACTIONS =
@@ -27,16 +27,17 @@ final class PullRequestEvents {
           "ClosedEvent", "closed",
           "ReopenedEvent", "reopened");
 
-  private final RepositoryEvents repository;
+  private final GitHubRepositoryStep repository;
 
-  PullRequestEvents(RepositoryEvents repository) {
+  PullRequestEvents(GitHubRepositoryStep repository) {
     this.repository = repository;
   }
 
-  static void emitReviewComments(RepositoryEvents repository) {
+  static void emitReviewComments(GitHubRepositoryStep repository) {
     PullRequestEvents events = new PullRequestEvents(repository);
     Map<String, ObjectNode> summaries = repository.pullRequests().byNumber();
-    // The step that reads pull requests may have failed, covered less time, or run before a kill.
+    // Read the pull requests again if the earlier step failed, covered a shorter period, or ran in
+    // a process that was interrupted.
     if (!repository.pullRequests().isCompleteSince(repository.since())) {
       new PullRequestPages(repository)
           .forEach(node -> summaries.put(text(node, "/number"), summary(node)));
@@ -126,7 +127,8 @@ final class PullRequestEvents {
     JsonNode closer = node.path("mergedBy");
     for (int i = 0; i < items.size(); i++) {
       JsonNode item = items.get(i);
-      // The last closing comes from the pull request itself: a merge may have no such item.
+      // The final close event is built below from the pull request's own fields, because a merge
+      // may have no "closed" item in the timeline.
       if (actions.get(i).equals("closed") && i > actions.lastIndexOf("reopened")) {
         closer = item.path("actor");
       } else if (!actions.get(i).isEmpty()) {
@@ -178,7 +180,7 @@ final class PullRequestEvents {
   }
 
   private void emitReviewComment(JsonNode comment) {
-    String number = RepositoryEvents.number(comment, "/pull_request_url");
+    String number = GitHubRepositoryStep.number(comment, "/pull_request_url");
     JsonNode pullRequest = repository.pullRequests().byNumber().get(number);
     if (pullRequest != null) {
       repository.emit(

@@ -27,19 +27,20 @@ final class PullRequestPages {
   private static final int PAGE_SIZE = 25;
   private static final int MAX_PASSES = 10;
 
-  /** Events are missing if one of these fields has failed. */
+  /** The list fields from which events are built. If one of them fails, events are missing. */
   private static final Set<String> LISTS = Set.of("commits", "reviews", "timelineItems");
 
-  private final RepositoryEvents repository;
+  private final GitHubRepositoryStep repository;
   private int pageSize = PAGE_SIZE;
 
-  PullRequestPages(RepositoryEvents repository) {
+  PullRequestPages(GitHubRepositoryStep repository) {
     this.repository = repository;
   }
 
   /**
-   * Reads the most recently updated first. A pull request that changes meanwhile moves to the top,
-   * where the next pass finds it. So a pull request may be read twice.
+   * Passes each changed pull request to the action, most recently updated first. A pull request
+   * that changes meanwhile moves to the top, where the next pass finds it, so it may be passed
+   * twice.
    */
   void forEach(Consumer<JsonNode> action) {
     Instant since = repository.since();
@@ -110,8 +111,8 @@ final class PullRequestPages {
   }
 
   /**
-   * Reports a field error. Its path looks like {@code node, pullRequests, nodes, 3,
-   * headRepository}.
+   * Reports a GraphQL error in one field as skipped. The error's path looks like {@code node,
+   * pullRequests, nodes, 3, headRepository}.
    */
   private void reportError(JsonNode page, JsonNode error) {
     JsonNode number = page.path("nodes").path(error.at("/path/3").asInt(-1)).path("number");

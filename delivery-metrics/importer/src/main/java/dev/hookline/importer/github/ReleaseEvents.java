@@ -18,20 +18,20 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The releases and tags of a repository. */
+/** Emits the webhook events for a repository's releases and tags. */
 final class ReleaseEvents {
   private static final String QUERY = GraphQl.load("/tags.graphql");
   private static final String PAGE = "/data/node/refs";
 
   /**
-   * Releases and tags are sorted by commit time, not by their own time. So a list is read until
-   * this many consecutive items are too old.
+   * The number of consecutive old items after which reading stops. A single old item is not enough,
+   * because GitHub sorts releases and tags by commit time instead of their own time.
    */
   private static final int MAX_CONSECUTIVE_OLD = 50;
 
   private ReleaseEvents() {}
 
-  static void emitReleases(RepositoryEvents repository) {
+  static void emitReleases(GitHubRepositoryStep repository) {
     Predicate<JsonNode> isOld = release -> isBefore(release, "/published_at", repository.since());
     repository.forEach(
         "release",
@@ -51,7 +51,7 @@ final class ReleaseEvents {
    * Emits the tags, if the catalog treats tags or releases as deployments. A release gets its
    * commit from its tag.
    */
-  static void emitTags(RepositoryEvents repository) {
+  static void emitTags(GitHubRepositoryStep repository) {
     if (repository.catalog().rulesFor(repository.name()).stream()
         .noneMatch(rule -> rule.by() == Catalog.By.TAG || rule.by() == Catalog.By.RELEASE)) {
       return;
@@ -59,8 +59,8 @@ final class ReleaseEvents {
     Stream<JsonNode> tags =
         GraphQl.nodes(page(repository, null), cursor -> page(repository, cursor))
             .filter(tag -> commit(tag).has("committedDate"));
-    // A lightweight tag has the time of its commit, which may be older than the last import. So
-    // every tag that is read is emitted.
+    // A lightweight tag has the time of its commit, so a new tag may look older than the last
+    // import. Tags are therefore filtered only by the start of the history.
     Instant since = repository.createdSince(DeploymentEvents.MAX_DURATION);
     repository.forEach(
         "tag",
@@ -89,7 +89,7 @@ final class ReleaseEvents {
         : "/target/committedDate";
   }
 
-  private static JsonNode page(RepositoryEvents repository, @Nullable String cursor) {
+  private static JsonNode page(GitHubRepositoryStep repository, @Nullable String cursor) {
     String request =
         GraphQl.request(
             QUERY,

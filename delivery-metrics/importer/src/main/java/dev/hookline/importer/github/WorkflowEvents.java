@@ -24,29 +24,39 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The newest event of each attempt of a workflow run, and of each of its jobs. */
+/**
+ * Emits one webhook event for each attempt of a workflow run and for each job, in its latest state.
+ */
 final class WorkflowEvents {
   /** GitHub returns at most this many runs for one filter. */
   private static final int MAX_RUNS = 1_000;
 
-  /** A repeated import looks this far back for runs that have ended or were re-run. */
+  /** How far a repeated import looks back for runs that have since ended or been re-run. */
   private static final Duration USUAL_DURATION = Duration.ofDays(3);
 
-  /** GitHub's limit for a job. The {@code updated_at} of a longer run has probably moved later. */
+  /**
+   * GitHub's time limit for a job. If a run seems to take longer, its {@code updated_at} was
+   * probably changed after it ended.
+   */
   private static final Duration MAX_JOB_DURATION = Duration.ofHours(6);
 
-  /** For this many runs with unreliable times, a step reads the jobs although they are optional. */
+  /**
+   * Maximum number of runs with unreliable times for which a step reads the jobs, even though the
+   * import of jobs was not requested.
+   */
   private static final int MAX_UNRELIABLE_RUNS = 5;
 
-  private final RepositoryEvents repository;
+  private final GitHubRepositoryStep repository;
   private @Nullable Map<String, String> workflowNames;
   private int unreliableRuns;
 
-  WorkflowEvents(RepositoryEvents repository) {
+  WorkflowEvents(GitHubRepositoryStep repository) {
     this.repository = repository;
   }
 
-  /** Emits the runs that the catalog makes deployments, with their jobs if a rule names one. */
+  /**
+   * Emits the runs that the catalog defines as deployments, with their jobs if a rule names a job.
+   */
   void emitDeployingRuns() {
     List<Catalog.Rule> rules =
         repository.catalog().rulesFor(repository.name()).stream()
@@ -97,8 +107,8 @@ final class WorkflowEvents {
   }
 
   /**
-   * Reads runs newest first. If a request reaches the limit of 1,000 runs, the next request ends at
-   * the oldest run so far.
+   * Passes the changed runs to the action, newest first. GitHub returns at most 1,000 runs per
+   * filter, so the query is repeated with a time range that ends at the oldest run so far.
    */
   private void forEach(String owner, Duration changesFor, Consumer<JsonNode> action) {
     Instant from = repository.createdSince(changesFor);
@@ -169,7 +179,7 @@ final class WorkflowEvents {
     return repository.path("/actions/runs/" + id(run, "/id"));
   }
 
-  /** Returns the workflows' names by id. A run can have a name of its own. */
+  /** Returns the names of the workflows by id. A run's own name may differ from its workflow's. */
   private Map<String, String> workflowNames() {
     if (workflowNames == null) {
       Map<String, String> found = new LinkedHashMap<>();

@@ -15,19 +15,29 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * The events of one merge request. Only its system notes have the times of approvals and drafts.
- * GitLab stores these notes in English.
- *
- * @param listed as the REST API lists it
- * @param details its node of MergeRequests.graphql
+ * Emits the webhook events for one merge request. It combines the merge request as the REST API
+ * lists it with its details from MergeRequests.graphql. The times of approvals and of draft changes
+ * are parsed from the system notes, which are their only source and are always stored in English.
  */
-record MergeRequestEvents(ProjectStep project, JsonNode listed, JsonNode details) {
+final class MergeRequestEvents {
   private static final String TYPE = "merge_request";
   private static final String APPROVED = "approved this merge request";
   private static final String READY = "marked this merge request as **ready**";
   private static final String DRAFT = "marked this merge request as **draft**";
 
-  /** Emits the opening, the notes and the current state. The notes are oldest first. */
+  private final ProjectStep project;
+  private final JsonNode listed;
+  private final JsonNode details;
+
+  MergeRequestEvents(ProjectStep project, JsonNode listed, JsonNode details) {
+    this.project = project;
+    this.listed = listed;
+    this.details = details;
+  }
+
+  /**
+   * Emits the events for the opening, each note and the current state. Pass the notes oldest first.
+   */
   void emitAll(List<JsonNode> notes) {
     boolean openedAsDraft =
         notes.stream()
@@ -53,7 +63,7 @@ record MergeRequestEvents(ProjectStep project, JsonNode listed, JsonNode details
     }
   }
 
-  /** Returns the time of the merge or the closing. Without one, it is that of the last update. */
+  /** Returns when the merge request was merged or closed, or otherwise when it was last updated. */
   private Instant endedAt() {
     String field = text(listed, "/state") + "_at";
     return time(listed, listed.hasNonNull(field) ? "/" + field : "/updated_at");

@@ -8,7 +8,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.hookline.facts.deployment.Environments;
+import dev.hookline.facts.deployment.EnvironmentClassifier;
 import java.net.URLEncoder;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The deployments and releases of a project. */
+/** Emits the webhook events for a project's deployments and releases. */
 final class ProjectDeployments {
   private static final Set<String> FINISHED = Set.of("success", "failed", "canceled");
 
@@ -30,8 +30,9 @@ final class ProjectDeployments {
   }
 
   /**
-   * Emits the deployments. GitLab accepts the filter only with this order. In descending order, a
-   * deployment that changes meanwhile pushes no other deployment onto a page that was read.
+   * Emits the deployments. GitLab accepts {@code updated_after} only when sorting by {@code
+   * updated_at}. The order is descending, so that a deployment that changes meanwhile cannot shift
+   * an unread one onto a page that was already read.
    */
   void emitAll() {
     project
@@ -48,7 +49,10 @@ final class ProjectDeployments {
     return inProduction;
   }
 
-  /** Prefers the times of the job. A deployment that was reported through the API has no job. */
+  /**
+   * Emits the start and the end of a deployment, with the times of its job if it has one. A
+   * deployment that was reported through the API has no job.
+   */
   private void emitDeployment(JsonNode deployment) {
     String status = text(deployment, "/status");
     JsonNode job = deployment.path("deployable");
@@ -60,7 +64,9 @@ final class ProjectDeployments {
       emitStatus(deployment, status, time(deployment, finishedAt));
       String environment = text(deployment, "/environment/name");
       boolean isMarked = tier(environment).equals("production");
-      if (Environments.of(project.catalog()).decide(environment, isMarked, false).isProduction()) {
+      if (EnvironmentClassifier.of(project.catalog())
+          .decide(environment, isMarked, false)
+          .isProduction()) {
         inProduction.add(object("ref", deployment.path("ref"), "sha", deployment.path("sha")));
       }
     }
@@ -81,7 +87,9 @@ final class ProjectDeployments {
     project.emit("deployment", at, deployment.path("user"), payload);
   }
 
-  /** Reads the environments at the first call, because a deployment does not name its tier. */
+  /**
+   * Reads the tier of each environment on the first call, because deployments do not include it.
+   */
   private void readTiersOnce() {
     if (tiers.isEmpty()) {
       for (JsonNode listed : project.list("/environments").toList()) {

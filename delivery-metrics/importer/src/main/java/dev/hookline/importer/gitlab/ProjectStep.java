@@ -19,13 +19,38 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * One step of the import of a project.
- *
- * @param project as the API shows it now
+ * The context of one import step for a GitLab project. It sends the project's API requests, and
+ * adds the project's fields to each emitted event.
  */
-record ProjectStep(GitLabApi api, JsonNode project, Instant start, MissingEventSender events)
-    implements RepositoryStep {
+final class ProjectStep implements RepositoryStep {
   private static final String PAGE = "/data/project/page";
+
+  private final GitLabApi api;
+  private final JsonNode project;
+  private final Instant start;
+  private final MissingEventSender events;
+
+  ProjectStep(GitLabApi api, JsonNode project, Instant start, MissingEventSender events) {
+    this.api = api;
+    this.project = project;
+    this.start = start;
+    this.events = events;
+  }
+
+  /** Returns the project as the API describes it now. */
+  JsonNode project() {
+    return project;
+  }
+
+  @Override
+  public Instant start() {
+    return start;
+  }
+
+  @Override
+  public MissingEventSender events() {
+    return events;
+  }
 
   @Override
   public String name() {
@@ -37,7 +62,7 @@ record ProjectStep(GitLabApi api, JsonNode project, Instant start, MissingEventS
     return text(project, "/default_branch");
   }
 
-  /** Returns whether a feature, such as issues, is on. Otherwise its list returns 403. */
+  /** Returns whether a feature, such as issues, is enabled. Listing a disabled one returns 403. */
   boolean has(String feature) {
     return !project.path(feature + "_access_level").asText().equals("disabled");
   }
@@ -74,9 +99,10 @@ record ProjectStep(GitLabApi api, JsonNode project, Instant start, MissingEventS
   }
 
   /**
-   * Runs a query of resources/gitlab, and returns its page. It reports each field that failed.
+   * Runs a GraphQL query from resources/gitlab, and returns the page of results. Each field that
+   * failed is reported as skipped.
    *
-   * @param variables computes the variables from the number of failed attempts
+   * @param variables computes the variables from the number of failed attempts /
    */
   JsonNode query(String operation, IntFunction<ObjectNode> variables) {
     String query = GraphQl.load("/gitlab/" + operation + ".graphql");

@@ -9,7 +9,7 @@ import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.factstore.FactProgress;
 import dev.hookline.panels.ParameterException;
 import dev.hookline.panels.PeopleVisibility;
-import dev.hookline.reports.panel.KnownNames;
+import dev.hookline.reports.panel.NameLookup;
 import dev.hookline.reports.panel.PanelFilter;
 import dev.hookline.reports.panel.PanelReader;
 import dev.hookline.reports.panel.Panels;
@@ -23,8 +23,8 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * A route of the read API, which is also a tool of the MCP server. The OpenAPI description defines
- * its parameters and its answer. No answer has a login or a payload.
+ * An endpoint of the read API, which is also a tool of the MCP server. The OpenAPI description
+ * defines its parameters and its response. No response contains a login or a payload.
  */
 public enum ReadOperation {
   DORA,
@@ -53,17 +53,17 @@ public enum ReadOperation {
     return OPEN_API.deepCopy();
   }
 
-  /** Returns its name, such as {@code dora}. */
+  /** Returns the name of this operation, such as {@code review-queue}. */
   public String id() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
-  /** Returns its path on the console. */
+  /** Returns the URL path at which the console serves this operation. */
   public String path() {
     return "/api/v1/" + id();
   }
 
-  /** Returns what it answers, in sentences. */
+  /** Returns the description of this operation from the OpenAPI document. */
   public String description() {
     return definition().get("description").asText();
   }
@@ -79,17 +79,18 @@ public enum ReadOperation {
   }
 
   /**
-   * Reads the answer.
+   * Runs this operation and returns its JSON response.
    *
-   * @throws dev.hookline.panels.ParameterException if a parameter is invalid or unknown. A misspelt
-   *     filter must not give the numbers of the whole organisation
+   * @throws dev.hookline.panels.ParameterException if a parameter is invalid or unknown. Unknown
+   *     parameters are rejected so that a misspelt filter does not return the numbers of the whole
+   *     organisation
    * @throws dev.hookline.clients.clickhouse.ClickHouseException if a query fails
    */
   public ObjectNode answer(ClickHouseClient clickhouse, Map<String, String> arguments) {
     arguments
         .keySet()
         .forEach(name -> ParameterException.requireKnown("parameter", name, parameters().keySet()));
-    KnownNames names = new KnownNames(clickhouse);
+    NameLookup names = new NameLookup(clickhouse);
     if (!arguments.getOrDefault("org", "").isEmpty()) {
       ParameterException.requireKnown("org", arguments.get("org"), names.organisations());
     }

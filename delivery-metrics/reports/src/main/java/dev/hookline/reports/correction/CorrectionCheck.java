@@ -13,13 +13,16 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Compares an organisation's corrections with its incidents and deployments. */
-public record CorrectionCheck(ClickHouseClient analyst, String org) {
+/**
+ * Checks that each correction in an organisation's catalog refers to exactly one incident or
+ * deployment, and that it has taken effect.
+ */
+public final class CorrectionCheck {
 
   /**
-   * A correction that does not have the effect that it asks for.
+   * A correction that does not have its intended effect.
    *
-   * @param correction its line of YAML
+   * @param correction the correction as a line of YAML
    * @param problem sentences that say what is wrong, and what to do
    */
   public record Problem(String correction, String problem) {}
@@ -29,15 +32,26 @@ public record CorrectionCheck(ClickHouseClient analyst, String org) {
   private static final String REPEATED =
       "An earlier correction names the same row, and only that one is applied. Keep one line.";
 
-  /** Returns the problems of the applied catalog's corrections. Sends no query if it has none. */
+  private final ClickHouseClient analyst;
+  private final String org;
+
+  public CorrectionCheck(ClickHouseClient analyst, String org) {
+    this.analyst = analyst;
+    this.org = org;
+  }
+
+  /**
+   * Returns the problems with the corrections of a catalog that has already been applied. Sends no
+   * query if the catalog has no corrections.
+   */
   public List<Problem> problems(Catalog catalog) {
     return problems(catalog, /* isApplied= */ true);
   }
 
   /**
-   * Returns the problems of a catalog's corrections.
+   * Returns the problems with a catalog's corrections.
    *
-   * @param isApplied whether the rows should already show the corrections
+   * @param isApplied whether to also check that the facts reflect the corrections
    */
   public List<Problem> problems(Catalog catalog, boolean isApplied) {
     List<ResultRow> incidents = incidentsNamed(namesIn(catalog, Correction::incident));
@@ -60,7 +74,10 @@ public record CorrectionCheck(ClickHouseClient analyst, String org) {
     return problems;
   }
 
-  /** Returns a row for each incident and each of these names that it has. */
+  /**
+   * Looks up incidents by issue key, by id or by {@code source:id}. Returns one row for each pair
+   * of a name and a matching incident.
+   */
   public List<ResultRow> incidentsNamed(List<String> names) {
     String query =
         """
@@ -73,7 +90,10 @@ public record CorrectionCheck(ClickHouseClient analyst, String org) {
     return rows(query, names);
   }
 
-  /** Returns a row for each deployment and each of these names that it has. */
+  /**
+   * Looks up deployments by id or by {@code source:id}. Returns one row for each pair of a name and
+   * a matching deployment.
+   */
   public List<ResultRow> deploymentsNamed(List<String> names) {
     String query =
         """
@@ -103,7 +123,10 @@ public record CorrectionCheck(ClickHouseClient analyst, String org) {
     return rows.stream().filter(row -> row.text("name").equals(name)).toList();
   }
 
-  /** The rows that have the names in a correction. The deployments are those of all services. */
+  /**
+   * The incidents and deployments that match the names in one correction. The deployments are not
+   * yet filtered by the correction's service.
+   */
   private record Matches(
       Correction correction, List<ResultRow> incidents, List<ResultRow> deployments) {
 
@@ -147,7 +170,7 @@ public record CorrectionCheck(ClickHouseClient analyst, String org) {
           "%d deployments have the id %s. %s.".formatted(matches.size(), id, advice));
     }
 
-    /** Identifies the only row that the correction names. */
+    /** Returns a key for the corrected incident or deployment. Requires exactly one match. */
     List<String> rowKey() {
       if (correction.isOfIncident()) {
         return List.of(incidents.get(0).text("incident_key"));
@@ -156,11 +179,14 @@ public record CorrectionCheck(ClickHouseClient analyst, String org) {
       return List.of(deployment.text("service"), deployment.text("full_name"));
     }
 
-    /** Checks the only row that the correction names. */
+    /**
+     * Returns why the correction has not had its effect, if it has not. Requires exactly one match.
+     */
     Optional<String> effectProblem() {
       ResultRow row = (correction.isOfIncident() ? incidents : deploymentsOfService()).get(0);
       if (!row.text("correction").equals(correction.why())) {
-        return Optional.of("The metrics do not show it yet. If that lasts, add service.");
+        return Optional.of(
+            "The metrics do not reflect this correction yet. If that persists, add 'service' to it.");
       }
       boolean needsRollout = correction.isOfIncident() || correction.failed() != null;
       return deploymentsOfService().stream()

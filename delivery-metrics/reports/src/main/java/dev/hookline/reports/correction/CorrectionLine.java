@@ -1,10 +1,10 @@
 package dev.hookline.reports.correction;
 
 import dev.hookline.facts.catalog.Correction;
-import dev.hookline.reports.setup.YamlText;
+import dev.hookline.reports.setup.InlineYaml;
 import java.util.StringJoiner;
 
-/** Writes a correction as an entry of the catalog's list {@code corrections}. */
+/** Formats a correction as an entry of the catalog's {@code corrections} list. */
 public final class CorrectionLine {
 
   private CorrectionLine() {}
@@ -14,15 +14,15 @@ public final class CorrectionLine {
     StringJoiner line = new StringJoiner(", ", "{", "}");
     String deployment = correction.deployment();
     if (correction.isOfIncident()) {
-      line.add("incident: " + YamlText.of(correction.incident()));
+      line.add("incident: " + InlineYaml.of(correction.incident()));
       if (!correction.keepsCause()) {
-        line.add("caused_by: " + (deployment.isEmpty() ? "none" : YamlText.of(deployment)));
+        line.add("caused_by: " + (deployment.isEmpty() ? "none" : InlineYaml.of(deployment)));
       }
     } else {
-      line.add("deployment: " + YamlText.of(deployment));
+      line.add("deployment: " + InlineYaml.of(deployment));
     }
     if (!correction.service().isEmpty()) {
-      line.add("service: " + YamlText.of(correction.service()));
+      line.add("service: " + InlineYaml.of(correction.service()));
     }
     if (correction.counts() != null) {
       line.add("counts: " + correction.counts());
@@ -36,6 +36,6 @@ public final class CorrectionLine {
     if (correction.resolvedAt() != null) {
       line.add("resolved_at: " + correction.resolvedAt());
     }
-    return line.add("why: " + YamlText.of(correction.why())).toString();
+    return line.add("why: " + InlineYaml.of(correction.why())).toString();
   }
 }

@@ -17,7 +17,10 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** The DORA metrics as headlines. A metric that lacks data has a note instead of a value. */
+/**
+ * Builds a {@link Headline} for each DORA metric. If the data for a metric is missing, the metric
+ * has no value, and a note explains why.
+ */
 final class DoraSummary {
   private static final double DAY = 86_400;
   private static final String GIT_NOTE =
@@ -31,11 +34,14 @@ final class DoraSummary {
   private final Function<String, List<JsonNode>> trendOfColumn;
   private final PanelFilter filter;
 
-  /** The days of the range that count: those since the first event, until now, and at least 7. */
+  /**
+   * The number of days by which the deployment count is divided. It leaves out the days before the
+   * first event and in the future, but is at least 7 unless the range itself is shorter.
+   */
   private final double days;
 
   /**
-   * Takes the rows of the selected range and of the previous range.
+   * Creates a summary from the row of the selected range and the row of the previous range.
    *
    * @param trendOfColumn returns a column's value in each period
    */
@@ -60,7 +66,7 @@ final class DoraSummary {
     return Math.max(1, to.getEpochSecond() - from.getEpochSecond()) / DAY;
   }
 
-  /** Takes the rows of the panel dora. */
+  /** Creates a summary from the result rows of the {@code dora} panel. */
   static DoraSummary of(JsonNode rows, PanelFilter filter, Instant now) {
     return new DoraSummary(
         rowsOfSpan(rows, "total").findFirst().orElse(NullNode.instance),
@@ -82,7 +88,7 @@ final class DoraSummary {
         notes());
   }
 
-  /** Returns which data is missing, and how to supply it. */
+  /** Returns notes that say which data is missing, and how to supply it. */
   List<String> notes() {
     Stream<String> missingData =
         Stream.of(DoraMetric.values())
@@ -96,7 +102,7 @@ final class DoraSummary {
     return total.path("git_changes").asLong() > 0 ? List.of(GIT_NOTE) : List.of();
   }
 
-  /** Gives the explanation of a metric the same total and notes as its headline. */
+  /** Adjusts the total and the notes of a metric's explanation so that they match its headline. */
   ExplanationResult align(DoraMetric metric, ExplanationResult result) {
     Optional<MissingData> missing = MissingData.of(metric, total);
     if (missing.isPresent()) {
@@ -106,7 +112,9 @@ final class DoraSummary {
     return switch (metric) {
       case DEPLOYMENT_FREQUENCY ->
           result.with(
-              Scale.PER_WEEK.cell(headline.current().value()).text() + ", " + headline.counts(),
+              ValueFormat.PER_WEEK.cell(headline.current().value()).text()
+                  + ", "
+                  + headline.counts(),
               List.of());
       case LEAD_TIME -> result.with(result.total(), gitNotes());
       default -> result;

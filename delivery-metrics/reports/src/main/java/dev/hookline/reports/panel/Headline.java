@@ -12,11 +12,13 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * One metric in the selected range, compared with the previous range.
+ * A metric's value in the selected time range, together with its value in the previous range and
+ * its trend.
  *
- * @param metric names the explanation, such as {@code issues:created}; empty if there is none
- * @param counts what the value is based on, or why there is no value
- * @param trend the value of each period of the selected range
+ * @param metric the explanation that the value links to, with an optional series, such as {@code
+ *     issues:created}; empty if there is none
+ * @param counts a text that says what the value is based on, or why there is no value
+ * @param trend the value in each period of the selected range
  */
 record Headline(
     String metric,
@@ -28,7 +30,7 @@ record Headline(
     List<JsonNode> trend) {
   private static final int FEW_OBJECTS = 5;
 
-  /** Returns the columns of a value panel. */
+  /** Returns the columns of a value panel, which is a panel that shows one headline in each row. */
   static List<Column> columns(PanelFilter filter) {
     return List.of(
         Column.text("metric"),
@@ -56,13 +58,17 @@ record Headline(
     }
   }
 
-  /** Returns a cell for each of {@link #columns}, given what {@link VerdictLookup} has read. */
+  /**
+   * Returns this headline as a row with the given {@link #columns}. The verdicts come from {@link
+   * VerdictLookup}, keyed by metric.
+   */
   List<Cell> row(Map<String, JsonNode> verdicts) {
     JsonNode verdict = verdicts.getOrDefault(metric, MissingNode.getInstance());
-    Scale scale = scale();
+    ValueFormat scale = scale();
     Cell before = scale.cell(previous.value);
     if (verdict.hasNonNull("value")) {
-      // A finding compares two values of its own. The previous value could contradict them.
+      // A finding has its own before and after values, so hide the previous range's value, which
+      // could contradict them.
       before = new Cell(previous.value, Cell.none().text());
     } else if (unit != ColumnUnit.NUMBER
         && previous.objects > 0
@@ -75,15 +81,17 @@ record Headline(
         name, scale.cell(current.value), Cell.of(counts), before, finding, Cell.trend(trend));
   }
 
-  /** Returns the value, counts, verdict and trend for a table. */
+  /**
+   * Returns the four cells of this metric in a {@link DoraTable}: value, counts, verdict and trend.
+   */
   List<Cell> cells(Map<String, JsonNode> verdicts) {
-    Scale scale = scale();
+    ValueFormat scale = scale();
     Cell finding =
         VerdictLookup.cell(verdicts.getOrDefault(metric, MissingNode.getInstance()), scale);
     return List.of(scale.cell(current.value), Cell.of(counts), finding, Cell.trend(trend));
   }
 
-  private Scale scale() {
-    return metric.equals("deployment-frequency") ? Scale.PER_WEEK : new Scale(unit, "");
+  private ValueFormat scale() {
+    return metric.equals("deployment-frequency") ? ValueFormat.PER_WEEK : new ValueFormat(unit, "");
   }
 }

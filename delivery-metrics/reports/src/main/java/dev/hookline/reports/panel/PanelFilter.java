@@ -14,7 +14,7 @@ import java.util.Set;
  *
  * @param repo the repository's name, or empty for all repositories
  * @param repoId the repository's id, or 0 for all repositories
- * @param team empty for all teams; {@link #NO_TEAM} for what counts for no team
+ * @param team empty for all teams; {@link #NO_TEAM} selects the rows without a team
  * @param service empty for all services
  */
 public record PanelFilter(
@@ -35,7 +35,7 @@ public record PanelFilter(
    * @throws ParameterException if a value is invalid. An unknown organisation is valid and has no
    *     data
    */
-  public static PanelFilter parse(Map<String, String> input, KnownNames names, Instant now) {
+  public static PanelFilter parse(Map<String, String> input, NameLookup names, Instant now) {
     Map<String, String> values = new HashMap<>(input);
     values.values().removeIf(String::isEmpty);
     TimeRange range = TimeRange.parse(values, now);
@@ -53,7 +53,9 @@ public record PanelFilter(
     return new PanelFilter(org, repo.getKey(), repo.getValue(), team, service, range);
   }
 
-  /** Drops the repository, the team or the service if the query has no parameter for it. */
+  /**
+   * Returns a copy without the repository, team and service filters that a query does not support.
+   */
   PanelFilter reducedTo(Set<String> parameters) {
     boolean byRepo = parameters.contains("repo_id");
     return new PanelFilter(
@@ -65,7 +67,9 @@ public record PanelFilter(
         range);
   }
 
-  /** Returns this filter with a period that is long enough to give at most {@code max} periods. */
+  /**
+   * Returns a copy whose period is lengthened, if necessary, to give at most {@code max} periods.
+   */
   PanelFilter withMaxPeriods(int max) {
     return new PanelFilter(org, repo, repoId, team, service, range.withMaxPeriods(max));
   }
@@ -95,7 +99,10 @@ public record PanelFilter(
         .bind("service", service);
   }
 
-  /** Returns one line, such as {@code acme, team core, 22 Dec 2025 to 20 Mar 2026 (UTC)}. */
+  /**
+   * Describes this filter in one line, such as {@code acme, team core, 22 Dec 2025 to 20 Mar 2026
+   * (UTC)}.
+   */
   @Override
   public String toString() {
     String scope =

@@ -19,7 +19,7 @@ import java.util.function.Supplier;
  * Queries panels, explanations, and the events of an object. Every method throws a {@link
  * dev.hookline.clients.clickhouse.ClickHouseException} if its query fails.
  */
-public record PanelReader(ClickHouseClient clickhouse, PeopleVisibility people) {
+public final class PanelReader {
 
   // This query reads unmerged rows: v_events would merge all events of the organisation first.
   private static final String EVENTS =
@@ -32,9 +32,25 @@ public record PanelReader(ClickHouseClient clickhouse, PeopleVisibility people) 
       ORDER BY at, event_id LIMIT 500
       """;
 
+  private final ClickHouseClient clickhouse;
+  private final PeopleVisibility people;
+
+  public PanelReader(ClickHouseClient clickhouse, PeopleVisibility people) {
+    this.clickhouse = clickhouse;
+    this.people = people;
+  }
+
+  ClickHouseClient clickhouse() {
+    return clickhouse;
+  }
+
+  PeopleVisibility people() {
+    return people;
+  }
+
   /** Runs a panel's query, and reads its warnings if the panel shows them. */
   public PanelResult panelWithWarnings(Panel panel, PanelFilter filter) {
-    // The warnings of a page stand beside its first numbers.
+    // The warnings of a page are shown on the panel with its headline numbers.
     Supplier<List<Warning>> warnings =
         panel.chart().equals(Panels.VALUE_CHART) || panel.has("warnings", "shown")
             ? AsyncQuery.start(() -> warnings(panel, filter))::get
@@ -55,7 +71,7 @@ public record PanelReader(ClickHouseClient clickhouse, PeopleVisibility people) 
       table =
           new DoraTable(kind, filter, now).table(data, new VerdictLookup(clickhouse, filter, kind));
       if (kind.equals("team")) {
-        List<String> notes = new SourceWarnings(clickhouse, filter).teamNotes();
+        List<String> notes = new SourceWarningReader(clickhouse, filter).teamNotes();
         table = new ResultTable(table.columns(), table.rows(), notes);
       }
     } else if (panel.has("result", "dora-summary")) {
@@ -79,7 +95,7 @@ public record PanelReader(ClickHouseClient clickhouse, PeopleVisibility people) 
     return new ResultTable(columns, table.rows(), table.notes());
   }
 
-  /** Returns the assumptions that could make the numbers on the page of a panel wrong. */
+  /** Returns warnings about the assumptions that could distort the numbers on the panel's page. */
   public List<Warning> warnings(Panel panel, PanelFilter filter) {
     return WarningReader.read(clickhouse, panel.page(), filter.reducedTo(panel.parameters()));
   }
@@ -92,8 +108,8 @@ public record PanelReader(ClickHouseClient clickhouse, PeopleVisibility people) 
   /**
    * Runs an explanation's queries.
    *
-   * @param series the column or bar of the panel; empty for all
-   * @param limit max number of rows, for counted and for excluded candidates each
+   * @param series the selected column or bar of the panel; empty for all
+   * @param limit the maximum number of rows, applied separately to counted and excluded candidates
    */
   public ExplanationResult explain(
       Explanation explanation, PanelFilter filter, String series, int limit) {
@@ -114,8 +130,8 @@ public record PanelReader(ClickHouseClient clickhouse, PeopleVisibility people) 
   }
 
   /**
-   * Returns an object's first 500 events. The column payload holds the id for {@link
-   * EventLog#payload}.
+   * Returns the first 500 events about an object. The {@code payload} column holds only the event
+   * id, which can be passed to {@link EventLog#payload}.
    *
    * @param entity such as {@code pull_request:1234}
    */

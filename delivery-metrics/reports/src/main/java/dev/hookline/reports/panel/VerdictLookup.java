@@ -9,15 +9,16 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * What the findings say about the metrics of services, teams or the organisation.
+ * Looks up what the findings say about each metric of a service, a team or the organisation.
  *
- * <p>A verdict's value is {@code worse}, {@code better}, {@code stalled}, {@code no shift} or
- * {@code too little data}. Only a finding is written out, with its two values. An effect has no
- * date of its own: it has that of its main finding, or names that finding's service.
+ * <p>A verdict is {@code worse}, {@code better}, {@code stalled}, {@code no shift} or {@code too
+ * little data}. The first three are findings, and are shown with the two values that were compared.
+ * A finding that is the effect of another (its main finding) is shown with the date of the main
+ * finding, or with its subject if that is of a different kind, as in "due to payments".
  */
 final class VerdictLookup {
-  // The last row of a metric wins. A range before a shift, before the tested weeks or in the
-  // future has no row.
+  // If a metric has several rows, the last one wins. There is no row if the selected range ends
+  // before the shift or before the tested weeks, or if it lies in the future.
   private static final String QUERY =
       """
       SELECT subject, metric, verdict, origin, previous_value, value FROM (
@@ -39,8 +40,9 @@ final class VerdictLookup {
   private final Map<String, Map<String, JsonNode>> bySubject = new HashMap<>();
 
   /**
-   * Reads the verdicts. A service always has its own. A team or the organisation has none if the
-   * filter leaves only a part of it, because its finding may be about another part.
+   * Reads the verdicts for all subjects of one kind. If the filter selects a repository or a
+   * service, no verdicts are read for teams or the organisation, because their findings may concern
+   * data outside the filter.
    *
    * @param kind {@code service}, {@code team} or {@code organisation}
    */
@@ -55,7 +57,10 @@ final class VerdictLookup {
     }
   }
 
-  /** Reads the verdicts about what a filter selects, by the name of the metric's explanation. */
+  /**
+   * Reads the verdicts about the service, team or organisation that a filter selects, keyed by
+   * metric, such as {@code lead-time}.
+   */
   static Map<String, JsonNode> ofFilter(ClickHouseClient clickhouse, PanelFilter filter) {
     if (!filter.service().isEmpty()) {
       return new VerdictLookup(clickhouse, filter, "service").of(filter.service());
@@ -65,18 +70,21 @@ final class VerdictLookup {
         : new VerdictLookup(clickhouse, filter, "team").of(filter.team());
   }
 
-  /** Returns the verdicts about one subject, by the name of the metric's explanation. */
+  /** Returns the verdicts about one service, team or organisation, keyed by metric. */
   Map<String, JsonNode> of(String subject) {
     return bySubject.getOrDefault(subject, Map.of());
   }
 
-  /** Puts a verdict into words. The two values of a stall are its gap and the usual gap. */
-  static Cell cell(JsonNode row, Scale scale) {
+  /**
+   * Formats a verdict as a table cell. For a stall, the text compares the current gap with the
+   * usual gap.
+   */
+  static Cell cell(JsonNode row, ValueFormat scale) {
     String verdict = row.path("verdict").asText();
     String since = verdict + " " + row.path("origin").asText();
     JsonNode from = row.path("previous_value");
     JsonNode to = row.path("value");
-    Scale gap = new Scale(ColumnUnit.SECONDS, "");
+    ValueFormat gap = new ValueFormat(ColumnUnit.SECONDS, "");
     String text =
         switch (verdict) {
           case "worse", "better" ->

@@ -19,7 +19,10 @@ import java.util.Set;
 /** Finds the assumptions that could make the numbers of a page wrong. */
 public final class WarningReader {
 
-  /** The values of {@code v_incidents.why_not} that say that an incident fits no single service. */
+  /**
+   * The values of {@code v_incidents.why_not} which mean that an incident could not be matched to
+   * exactly one service.
+   */
   public static final List<String> NO_SERVICE =
       List.of(
           "project has no service",
@@ -27,15 +30,15 @@ public final class WarningReader {
           "name fits several services");
 
   /**
-   * What could make some numbers wrong.
+   * A warning that some metrics may be wrong.
    *
-   * @param metrics the numbers, such as {@code Lead time}
+   * @param metrics the affected metrics, such as {@code Lead time}
    * @param text whole sentences that name no person
-   * @param setupList the id of the list on Setup that corrects it; empty if no list does
+   * @param setupList the id of the list on the Setup page that offers a fix; empty if there is none
    */
   public record Warning(String metrics, String text, String setupList) {
 
-    /** Returns the warning for a terminal. */
+    /** Formats this warning as one line for the command line. */
     public String line() {
       String wayOut =
           setupList.isEmpty() ? "" : " 'hookline catalog suggest' shows what to change.";
@@ -48,11 +51,15 @@ public final class WarningReader {
       " For GitHub, an App or a token lets Hookline fetch the real history (delivery-metrics/docs/import.md).";
 
   /**
-   * A deployment outside production may have no team, so the repositories of a team stand for the
-   * team. An incident without a service may be about any team, repository or service.
+   * Counts the deployments to unclassified environments, the changes whose deployment is a guess,
+   * and the incidents without a service.
    *
-   * <p>Each {@code may_have} test reads all versions of the rows, which costs far less than FINAL.
-   * If it finds nothing, ClickHouse skips the scan with FINAL.
+   * <p>A deployment outside production may have no team, so the team filter selects by the team's
+   * repositories instead. Incidents without a service are not filtered, because they could concern
+   * any team, repository or service.
+   *
+   * <p>The {@code may_have} conditions are cheap pre-checks without FINAL. If one finds nothing,
+   * ClickHouse skips the expensive scan with FINAL.
    */
   private static final String DELIVERY =
       """
@@ -93,7 +100,10 @@ public final class WarningReader {
           AND ({team:String} = '' OR has(if(empty(teams), ['no team'], teams), {team:String})))
       """;
 
-  /** The filter is that of the panel issue-summary. Only Jira has a company's own words. */
+  /**
+   * Counts the resolved issues by resolution and status, with the same filter as the issue-summary
+   * panel. It covers only Jira, because only Jira lets a company define these names.
+   */
   private static final String RESOLUTIONS =
       """
       SELECT arrayFilter(word -> word != '', arrayDistinct([resolution, status])) AS words, count() AS issues
@@ -114,7 +124,9 @@ public final class WarningReader {
 
   private WarningReader() {}
 
-  /** Returns the warnings about the rows that a filter selects on a page, such as delivery. */
+  /**
+   * Returns the warnings for a page, such as {@code delivery}, limited to what the filter selects.
+   */
   static List<Warning> read(ClickHouseClient clickhouse, String page, PanelFilter filter) {
     return switch (page) {
       case "delivery", "services" -> ofDelivery(clickhouse, filter);
@@ -130,12 +142,13 @@ public final class WarningReader {
   private static List<Warning> ofDelivery(ClickHouseClient clickhouse, PanelFilter filter) {
     ResultRow row =
         ResultRow.query(clickhouse, filter.bind(DELIVERY).bind("reasons", NO_SERVICE)).get(0);
-    List<Warning> warnings = new ArrayList<>(new SourceWarnings(clickhouse, filter).ofDelivery());
+    List<Warning> warnings =
+        new ArrayList<>(new SourceWarningReader(clickhouse, filter).ofDelivery());
     if (row.number("unclassified_deployments") > 0) {
       warnings.add(new Warning("All DORA metrics", environmentsText(row), "environments"));
     }
     if (row.number("guessed_changes") > 0) {
-      // No token helps if the deployed commits are another repository's.
+      // A token does not help if the deployed commits belong to a different repository.
       boolean tokenHelps =
           row.number("fetchable_changes") > 0
               && warnings.stream().noneMatch(other -> other.setupList().equals("repositories"));
@@ -143,11 +156,11 @@ public final class WarningReader {
     }
     if (row.number("unmatched_incidents") > 0) {
       String text =
-          "%s of the organisation cannot fail a deployment, because the affected service is not known."
+          "%s of the organisation cannot be linked to a deployment, because the affected service is not known."
               .formatted(Cell.count(row.number("unmatched_incidents"), "incident"));
       warnings.add(new Warning("Change failure rate and recovery time", text, "incidents"));
     }
-    warnings.addAll(AlertWarnings.read(clickhouse, filter));
+    warnings.addAll(AlertWarningReader.read(clickhouse, filter));
     return warnings;
   }
 
@@ -178,7 +191,7 @@ public final class WarningReader {
       return List.of();
     }
     String text =
-        "%s ended as %s, which nothing classifies. Such issues count as done, not as dropped."
+        "%s ended as %s, which neither the catalog nor a default classifies. Such issues count as done, not as dropped."
             .formatted(Cell.count(issues, "issue"), quoted(unclassified));
     return List.of(new Warning("Lead time of issues", text, "resolutions"));
   }
@@ -195,7 +208,8 @@ public final class WarningReader {
 
   private static List<Warning> ofReviews(ClickHouseClient clickhouse, PanelFilter filter) {
     ResultRow row = ResultRow.query(clickhouse, filter.bind(REVIEWS)).get(0);
-    List<Warning> warnings = new ArrayList<>(new SourceWarnings(clickhouse, filter).ofReviews());
+    List<Warning> warnings =
+        new ArrayList<>(new SourceWarningReader(clickhouse, filter).ofReviews());
     if (row.number("reviews") > 0) {
       String text =
           "Reviews by outsiders do not count, which leaves out %s by %s."

@@ -7,10 +7,16 @@ import java.util.concurrent.Executors;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** A query that runs concurrently with other queries, because a page needs up to ten. */
-public record AsyncQuery<T>(CompletableFuture<T> future) {
+/**
+ * A query that runs in the background, so that the up to ten queries of a page can run
+ * concurrently.
+ */
+public final class AsyncQuery<T> {
 
-  /** The client runs at most four queries at a time. The server's threads bound the queue. */
+  /**
+   * The shared thread pool. It has four threads because the ClickHouse client runs at most four
+   * queries at a time. Its queue is limited by the number of the web server's request threads.
+   */
   private static final Executor THREADS =
       Executors.newFixedThreadPool(
           4,
@@ -20,8 +26,15 @@ public record AsyncQuery<T>(CompletableFuture<T> future) {
             return thread;
           });
 
+  private final CompletableFuture<T> future;
+
+  private AsyncQuery(CompletableFuture<T> future) {
+    this.future = future;
+  }
+
   /**
-   * Starts a query. It must not wait for another query, because all queries share a few threads.
+   * Starts a query. The query must not wait for another {@code AsyncQuery}, because all of them
+   * share a small thread pool and could deadlock.
    */
   public static <T> AsyncQuery<T> start(Supplier<T> query) {
     return new AsyncQuery<>(CompletableFuture.supplyAsync(query, THREADS));
@@ -32,7 +45,10 @@ public record AsyncQuery<T>(CompletableFuture<T> future) {
     return new AsyncQuery<>(future.thenApplyAsync(query, THREADS));
   }
 
-  /** Waits for the result, or throws what the query threw. The client has the timeout. */
+  /**
+   * Waits for the result, or rethrows the query's exception. It relies on the ClickHouse client's
+   * timeout, and has none of its own.
+   */
   public T get() {
     try {
       return future.join();

@@ -38,7 +38,7 @@ public final class AlertAssumptions {
   private final Map<Value, Long> environments = new HashMap<>();
   private final Map<Value, Long> names = new HashMap<>();
 
-  /** Counts the alerts of the filter's organisation and period. */
+  /** Reads and classifies the alerts of the filter's organisation and time range. */
   public AlertAssumptions(ClickHouseClient clickhouse, PanelFilter filter) {
     this(AssumptionSource.read(clickhouse, filter));
   }
@@ -53,9 +53,10 @@ public final class AlertAssumptions {
     rows.forEach(row -> count(row, rules, finder));
   }
 
-  /** Returns the severities. An unknown severity is doubtful. */
+  /** Returns the assumptions about alert severities. An unknown severity is marked as doubtful. */
   public AssumptionList severities() {
-    String about = "An alert counts if its severity, its environment and its name all allow it.";
+    String about =
+        "An alert counts as an incident unless its severity, its environment or its name excludes it.";
     return AssumptionList.of(
         "severities",
         "Severities of alerts",
@@ -66,7 +67,10 @@ public final class AlertAssumptions {
         rows);
   }
 
-  /** Returns the environments. An unknown environment is doubtful, unless it is a namespace. */
+  /**
+   * Returns the assumptions about the environments of alerts. An unknown environment is marked as
+   * doubtful, unless it was taken from the namespace label.
+   */
   public AssumptionList environments() {
     String about = "An alert counts unless its environment is known not to be production.";
     return AssumptionList.of(
@@ -77,9 +81,13 @@ public final class AlertAssumptions {
         rows);
   }
 
-  /** Returns the names. An unknown name is doubtful if it seems to be about the monitoring. */
+  /**
+   * Returns the assumptions about alert names. An unknown name is marked as doubtful if it suggests
+   * an alert about the monitoring system itself.
+   */
   public AssumptionList names() {
-    String about = "An alert about the monitoring itself should fail no deployment.";
+    String about =
+        "An alert about the monitoring system itself should not mark a deployment as failed.";
     return AssumptionList.of(
         "alert-names",
         "Names of alerts",
@@ -115,7 +123,10 @@ public final class AlertAssumptions {
     }
   }
 
-  /** Numbered environments, such as pr-812 and pr-813, are one name: pr-*. */
+  /**
+   * Classifies an environment. Numbered environments, such as pr-812 and pr-813, are grouped under
+   * one name, pr-*.
+   */
   private static Value valueOf(AlertEnvironments.Environment environment) {
     String name = environment.name().replaceFirst("([-_/#])[0-9]{3,}$", "$1*");
     boolean isDoubtful =
@@ -138,7 +149,10 @@ public final class AlertAssumptions {
       if (value.isDoubtful()) {
         edits.addAll(edit.apply(value.name(), value.counts()));
       }
-      String text = value.counts() ? "Excludes no alert." : "Its alerts join no incident.";
+      String text =
+          value.counts()
+              ? "These alerts count as incidents, unless another label excludes them."
+              : "These alerts do not count as incidents.";
       Meaning meaning = new Meaning(text, value.decidedBy(), value.isDoubtful());
       assumptions.add(Assumption.of(value.name(), values.get(value), "alert", meaning, edits));
     }
@@ -146,7 +160,7 @@ public final class AlertAssumptions {
   }
 
   private List<CatalogEdit> edit(String key, String pattern, boolean counts) {
-    String effect = counts ? "Count it as an incident" : "Mark it as no incident";
+    String effect = counts ? "Count it as an incident" : "Do not count it as an incident";
     return List.of(source.editor().prepend(effect, "incidents", key, pattern));
   }
 }

@@ -9,16 +9,37 @@ import dev.hookline.reports.panel.PanelFilter;
 import java.util.List;
 import java.util.function.Function;
 
-/**
- * The data and the catalog from which each {@link AssumptionList} is made.
- *
- * @param catalog what the applied document means
- */
-record AssumptionSource(
-    ClickHouseClient clickhouse, PanelFilter filter, Catalog catalog, CatalogDocument applied) {
+/** Runs the queries behind each {@link AssumptionList}, and provides the applied catalog. */
+final class AssumptionSource {
 
-  /** Enough for ten workflows in each of 500 repositories. */
+  /** The row limit of each query, which is enough for ten workflows in each of 500 repositories. */
   static final int MAX_ROWS = 5_000;
+
+  private final ClickHouseClient clickhouse;
+  private final PanelFilter filter;
+  private final Catalog catalog;
+  private final CatalogDocument applied;
+
+  AssumptionSource(
+      ClickHouseClient clickhouse, PanelFilter filter, Catalog catalog, CatalogDocument applied) {
+    this.clickhouse = clickhouse;
+    this.filter = filter;
+    this.catalog = catalog;
+    this.applied = applied;
+  }
+
+  PanelFilter filter() {
+    return filter;
+  }
+
+  /** Returns the applied catalog in parsed form, with the defaults filled in. */
+  Catalog catalog() {
+    return catalog;
+  }
+
+  CatalogDocument applied() {
+    return applied;
+  }
 
   static AssumptionSource read(ClickHouseClient clickhouse, PanelFilter filter) {
     CatalogDocument applied =
@@ -27,7 +48,7 @@ record AssumptionSource(
     return new AssumptionSource(clickhouse, filter, catalog, applied);
   }
 
-  /** Binds the filter, and the parameter {@code limit}. */
+  /** Binds the filter and the {@code limit} parameter to a query. */
   Sql bind(String query) {
     return filter.bind(query).bind("limit", MAX_ROWS);
   }
@@ -36,7 +57,7 @@ record AssumptionSource(
     return ResultRow.query(clickhouse, query);
   }
 
-  /** Lists an assumption for each row of a query. */
+  /** Runs a query, and returns a list with one assumption for each row. */
   AssumptionList list(
       String id,
       String title,

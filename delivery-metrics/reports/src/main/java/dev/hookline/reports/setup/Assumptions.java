@@ -9,11 +9,13 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * What Hookline takes the names in an organisation's data to mean, such as its environments.
+ * How Hookline interprets the names in an organisation's data, such as which environments are
+ * production.
  *
- * @param filter the organisation and the period, in words
- * @param hasCatalog whether a catalog with any entry is applied
- * @param unappliedCorrections the corrections that match nothing or several things
+ * @param filter the organisation and the time range, as text
+ * @param hasCatalog whether a non-empty catalog is applied
+ * @param unappliedCorrections the corrections that have no effect, for example because they match
+ *     nothing or are ambiguous
  * @param lists the lists that are not empty; lists with a doubtful assumption come first
  */
 public record Assumptions(
@@ -23,9 +25,9 @@ public record Assumptions(
     List<AssumptionList> lists) {
 
   /**
-   * Counts the names of a period, and classifies them with the applied catalog.
+   * Counts the names that occur in a time range, and classifies them with the applied catalog.
    *
-   * @param filter only its organisation and its period apply
+   * @param filter only its organisation and its time range apply
    * @throws dev.hookline.clients.clickhouse.ClickHouseException if a query fails
    */
   public static Assumptions read(
@@ -50,7 +52,7 @@ public record Assumptions(
             AsyncQuery.start(guesses::readRepositories),
             AsyncQuery.start(guesses::readPushes),
             AsyncQuery.start(guesses::readOwners),
-            AsyncQuery.start(new ActiveHours(source)::read));
+            AsyncQuery.start(new WorkingHoursAssumptions(source)::read));
     return new Assumptions(
         filter.toString(),
         !source.applied().json().isEmpty(),

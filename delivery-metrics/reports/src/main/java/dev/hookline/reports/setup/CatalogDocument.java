@@ -18,10 +18,10 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * A catalog file as the table {@code catalogs} stores it.
+ * The content of a catalog file, in the form in which the {@code catalogs} table stores it.
  *
- * @param organisation the name used in the URL of its webhooks
- * @param json the file's other keys, sorted
+ * @param organisation the organisation's name, as used in its webhook URLs
+ * @param json all other keys of the file, sorted
  */
 public record CatalogDocument(String organisation, JsonNode json) {
 
@@ -60,25 +60,25 @@ public record CatalogDocument(String organisation, JsonNode json) {
     }
   }
 
-  /** Returns what the document means, with the defaults filled in. */
+  /** Parses this document into a catalog, with the defaults filled in. */
   public Catalog catalog() {
     return Catalog.of(JSON.convertValue(json, new TypeReference<Map<String, Object>>() {}));
   }
 
-  /** Returns the lines of a file that {@link #load} reads as this document. */
+  /** Formats this document as lines of YAML, which {@link #load} can read back. */
   public List<String> yaml() {
-    List<String> lines = new ArrayList<>(List.of("organisation: " + YamlText.of(organisation)));
+    List<String> lines = new ArrayList<>(List.of("organisation: " + InlineYaml.of(organisation)));
     for (Map.Entry<String, JsonNode> section : json.properties()) {
       JsonNode value = section.getValue();
       if (value.isObject() && !value.isEmpty()) {
         lines.add(section.getKey() + ":");
         value.forEachEntry(
-            (key, entry) -> lines.add("  " + YamlText.of(key) + ": " + YamlText.of(entry)));
+            (key, entry) -> lines.add("  " + InlineYaml.of(key) + ": " + InlineYaml.of(entry)));
       } else if (value.path(0).isObject()) {
         lines.add(section.getKey() + ":");
-        value.forEach(entry -> lines.add("  - " + YamlText.of(entry)));
+        value.forEach(entry -> lines.add("  - " + InlineYaml.of(entry)));
       } else {
-        lines.add(section.getKey() + ": " + YamlText.of(value));
+        lines.add(section.getKey() + ": " + InlineYaml.of(value));
       }
     }
     return lines;
@@ -108,14 +108,16 @@ public record CatalogDocument(String organisation, JsonNode json) {
     return entries.containsKey(path) ? List.of(sign + path + ": " + entries.get(path)) : List.of();
   }
 
-  /** Returns the non-empty values by path. */
+  /**
+   * Flattens this document into its non-empty values, keyed by a path such as {@code teams.core}.
+   */
   private Map<String, String> entries() {
     Map<String, String> entries = new LinkedHashMap<>();
     json.forEachEntry(
         (section, value) -> {
           if (value.isObject()) {
             value.forEachEntry(
-                (key, entry) -> put(entries, section + "." + YamlText.of(key), entry));
+                (key, entry) -> put(entries, section + "." + InlineYaml.of(key), entry));
           } else if (section.equals(CORRECTIONS)) {
             for (int i = 0; i < value.size(); i++) {
               put(entries, section + "[" + i + "]", value.get(i));
@@ -129,7 +131,7 @@ public record CatalogDocument(String organisation, JsonNode json) {
 
   private static void put(Map<String, String> entries, String path, JsonNode value) {
     if (!value.isEmpty() || !value.asText().isEmpty()) {
-      entries.put(path, YamlText.of(value));
+      entries.put(path, InlineYaml.of(value));
     }
   }
 }

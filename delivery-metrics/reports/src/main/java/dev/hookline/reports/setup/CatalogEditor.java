@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Writes the edits of an applied catalog. An edit keeps the other entries of the key it sets. */
+/**
+ * Builds suggested edits to the applied catalog, without changing the catalog itself. An edit that
+ * sets a key keeps that key's existing entries.
+ */
 record CatalogEditor(CatalogDocument applied) {
   private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
   private static final String RULES = "deployments";
@@ -24,7 +27,10 @@ record CatalogEditor(CatalogDocument applied) {
     return name.startsWith("!") ? "*" + name : name;
   }
 
-  /** Returns a list with an entry in the first place, where it decides before all others. */
+  /**
+   * Returns a copy of a pattern list with the entry at the front, where it takes precedence. Any
+   * existing entry for the same name is removed.
+   */
   static ArrayNode withFirst(JsonNode list, String entry) {
     Stream<JsonNode> oldEntries = list.isTextual() ? Stream.of(list) : list.valueStream();
     String name = entry.replaceFirst("^!", "");
@@ -36,19 +42,20 @@ record CatalogEditor(CatalogDocument applied) {
     return entries;
   }
 
-  /** Puts an entry first in a list at the top level, such as {@code production}. */
+  /** Returns an edit that prepends an entry to a top-level list, such as {@code production}. */
   CatalogEdit prepend(String effect, String key, String entry) {
     return set(effect, key, withFirst(applied.json().path(key), entry));
   }
 
-  /** Puts an entry first in the list of a section, such as {@code incidents.types}. */
+  /** Returns an edit that prepends an entry to a nested list, such as {@code incidents.types}. */
   CatalogEdit prepend(String effect, String section, String key, String entry) {
     return set(effect, section, key, withFirst(applied.json().path(section).path(key), entry));
   }
 
   /**
-   * Excludes a label that no pattern matches. The first match among all labels of an issue decides,
-   * so the exclusion must follow every other pattern, also the defaults.
+   * Returns an edit that excludes a label which no pattern matches so far. The first pattern that
+   * matches any label of an issue decides, so the exclusion is placed after all other patterns,
+   * including the defaults.
    */
   CatalogEdit excludeLast(String effect, String section, String key, Patterns list, String name) {
     ArrayNode entries = JSON.arrayNode();
@@ -60,11 +67,11 @@ record CatalogEditor(CatalogDocument applied) {
   }
 
   CatalogEdit set(String effect, String key, JsonNode value) {
-    return setTopLevel(effect, key, key + ": " + YamlText.of(value));
+    return setTopLevel(effect, key, key + ": " + InlineYaml.of(value));
   }
 
   CatalogEdit set(String effect, String section, String key, JsonNode value) {
-    String line = "  " + YamlText.of(key) + ": " + YamlText.of(value);
+    String line = "  " + InlineYaml.of(key) + ": " + InlineYaml.of(value);
     JsonNode oldSection = applied.json().path(section);
     if (oldSection.isEmpty()) {
       return setTopLevel(effect, section, section + ":\n" + line);
@@ -76,34 +83,37 @@ record CatalogEditor(CatalogDocument applied) {
     return new CatalogEdit(effect, instruction, line);
   }
 
-  /** Adds entries to {@code deployments}. */
+  /** Returns an edit that adds rules to the catalog's {@code deployments} list. */
   CatalogEdit addRules(String effect, Collection<JsonNode> rules) {
     return applied.json().path(RULES).isEmpty()
         ? setTopLevel(effect, RULES, RULES + ":\n" + items(rules))
         : new CatalogEdit(effect, "Under 'deployments' in your catalog, add:", items(rules));
   }
 
-  /** Quotes the entries of {@code deployments} that make a name count. */
+  /** Returns an edit that asks the user to remove or narrow these {@code deployments} rules. */
   CatalogEdit removeRules(Collection<JsonNode> rules) {
     return new CatalogEdit(
         "Stop counting it", "Under 'deployments' in your catalog, remove or narrow:", items(rules));
   }
 
-  /** Returns a copy of the entry of a service, which is empty if the catalog has none. */
+  /** Returns a copy of a service's entry in the catalog, or an empty object if it has none. */
   ObjectNode service(String name) {
     return applied.json().path("services").get(name) instanceof ObjectNode entry
         ? entry.deepCopy()
         : JSON.objectNode();
   }
 
-  /** Returns the entries of {@code deployments}, in the order of the catalog's parsed rules. */
+  /**
+   * Returns the JSON entries of the {@code deployments} list, in the same order as the parsed
+   * rules.
+   */
   List<JsonNode> rules() {
     return applied.json().path(RULES).valueStream().toList();
   }
 
   private CatalogEdit setTopLevel(String effect, String key, String yaml) {
     if (applied.json().isEmpty()) {
-      String file = "organisation: " + YamlText.of(applied.organisation()) + "\n" + yaml;
+      String file = "organisation: " + InlineYaml.of(applied.organisation()) + "\n" + yaml;
       return new CatalogEdit(effect, "Save this as catalog.yaml:", file);
     }
     String instruction =
@@ -115,7 +125,7 @@ record CatalogEditor(CatalogDocument applied) {
 
   private static String items(Collection<JsonNode> rules) {
     return rules.stream()
-        .map(rule -> "  - " + YamlText.of(rule))
+        .map(rule -> "  - " + InlineYaml.of(rule))
         .distinct()
         .collect(Collectors.joining("\n"));
   }

@@ -7,10 +7,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** Lists the environments, with the decisions that the facts of their deployments record. */
-record EnvironmentAssumptions(AssumptionSource source) {
+/**
+ * Lists the deployment environments, and whether each counts as production according to the facts.
+ */
+final class EnvironmentAssumptions {
 
-  /** Numbered environments, such as pr-812 and pr-813, are one name: pr-*. */
+  /**
+   * Counts the deployments by environment. Numbered environments, such as pr-812 and pr-813, are
+   * grouped under one name, pr-*.
+   */
   private static final String ENVIRONMENTS =
       """
       SELECT replaceRegexpOne(lowerUTF8(environment), '([-_/#])[0-9]{3,}$', '\\\\1*') AS pattern,
@@ -23,6 +28,12 @@ record EnvironmentAssumptions(AssumptionSource source) {
       WHERE environment != '' AND succeeded_at IS NOT NULL AND environment_decided_by != ''
       GROUP BY pattern, decided_by, production ORDER BY deployments DESC, pattern LIMIT {limit:UInt32}
       """;
+
+  private final AssumptionSource source;
+
+  EnvironmentAssumptions(AssumptionSource source) {
+    this.source = source;
+  }
 
   AssumptionList read() {
     String about = "Only deployments to production count for the DORA metrics.";
@@ -49,7 +60,11 @@ record EnvironmentAssumptions(AssumptionSource source) {
         edits(name, !isProduction));
   }
 
-  /** An environment that a service names is production, whatever the list says. It has no edit. */
+  /**
+   * Returns the edit that marks an environment as production or not. There is no edit if a service
+   * in the catalog names the environment, because that makes it production regardless of the {@code
+   * production} list.
+   */
   List<CatalogEdit> edits(String name, boolean isProduction) {
     if (source.catalog().services().stream()
         .anyMatch(service -> service.environment().equalsIgnoreCase(name))) {

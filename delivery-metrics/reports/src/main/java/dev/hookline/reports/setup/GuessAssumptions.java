@@ -11,19 +11,28 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 
-/** Lists the accounts, services and repositories whose numbers rest on a guess. */
-record GuessAssumptions(AssumptionSource source, PeopleVisibility people) {
+/** Lists the accounts, services and repositories whose metrics depend on a guess. */
+final class GuessAssumptions {
   private static final String PERIOD =
       "org = {org:String}, `from` = {from:DateTime64(3, 'UTC')}, `to` = {to:DateTime64(3, 'UTC')}";
   private static final String ALL = PERIOD + ", repo_id = 0, team = '', service = ''";
   private static final AssumptionList EMPTY = AssumptionList.of("", "", "", List.of(), List.of());
+
+  private final AssumptionSource source;
+  private final PeopleVisibility people;
+
+  GuessAssumptions(AssumptionSource source, PeopleVisibility people) {
+    this.source = source;
+    this.people = people;
+  }
 
   AssumptionList readRobots() {
     String query =
         """
         SELECT *, 'change' AS noun FROM internal_robots(role = 'author', %1$s) UNION ALL
         SELECT *, 'first review' AS noun FROM internal_robots(role = 'reviewer', %1$s)""";
-    String about = "They count as humans, and shorten the lead time or the wait for a review.";
+    String about =
+        "These accounts count as humans, so they shorten the lead time or the wait for a review.";
     String title = "Accounts that behave like robots";
     return list(
         "robots",
@@ -35,7 +44,7 @@ record GuessAssumptions(AssumptionSource source, PeopleVisibility people) {
 
   private Assumption robot(ResultRow row) {
     String text =
-        "Its median time is %s, and that of the others is %s."
+        "This account takes a median of %s, compared with %s for the other accounts."
             .formatted(
                 Cell.number((double) row.number("median_seconds"), ColumnUnit.SECONDS),
                 Cell.number((double) row.number("others_median_seconds"), ColumnUnit.SECONDS));
@@ -57,14 +66,16 @@ record GuessAssumptions(AssumptionSource source, PeopleVisibility people) {
       return EMPTY;
     }
     String query = "SELECT * EXCEPT fitting FROM internal_manifest_paths(%s)".formatted(PERIOD);
-    String about = "A deployment needs the repository of its code. Replace any word in capitals.";
+    String about =
+        "To find the changes in a deployment, Hookline must know which repository holds its code. In the suggested lines, replace any placeholder in capitals.";
     return list("repositories", "Repositories of reported services", about, query, this::reported);
   }
 
   private Assumption reported(ResultRow row) {
     String service = row.text("service");
     String holder = row.text("manifests");
-    String text = "Its commits seem to be those of manifests. Connect their repository too.";
+    String text =
+        "The deployed commits seem to belong to a repository of manifests. Connect that repository too.";
     List<CatalogEdit> edits = new ArrayList<>();
     if (row.isTrue("may_hold_code")) {
       ObjectNode code = source.editor().service(service).put("repository", holder);
@@ -112,11 +123,18 @@ record GuessAssumptions(AssumptionSource source, PeopleVisibility people) {
     entry.put("repository", row.text("repository")).put("team", team);
     CatalogEdit edit = source.editor().set("If " + team + " owns it", "services", service, entry);
     Meaning meaning =
-        new Meaning("Each counts for the team with most changes.", DecidedBy.DEFAULT, false);
+        new Meaning(
+            "Each deployment counts for the team with the most changes in it.",
+            DecidedBy.DEFAULT,
+            false);
     return Assumption.of(service, row.number("deployments"), "deployment", meaning, List.of(edit));
   }
 
-  /** Planning a view takes far longer than this scan, which most organisations pass. */
+  /**
+   * Returns whether a table, given with its WHERE clause, has no matching row. This check is much
+   * faster than planning the query of a view, and for most organisations it makes that query
+   * unnecessary.
+   */
   private boolean hasNone(String rows) {
     return source.rows(source.bind("SELECT 1 FROM " + rows + " LIMIT 1")).isEmpty();
   }

@@ -12,13 +12,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** Lists the names by which incidents say what they are about, with the services that they fit. */
-record IncidentServiceAssumptions(AssumptionSource source, DeployedServices deployed) {
+/**
+ * Lists the names by which incidents identify the affected service, and the services that each name
+ * matches.
+ */
+final class IncidentServiceAssumptions {
   private static final int MAX_NAMED_SERVICES = 3;
 
   /**
-   * The name is a service of PagerDuty, of an alert or of a report, or else an issue's component,
-   * Jira project or repository.
+   * Counts the incidents by the name that identifies their service. That name is the service given
+   * by PagerDuty, an alert or an API report, or else an issue's component, Jira project or
+   * repository.
    */
   private static final String NAMES =
       """
@@ -39,7 +43,9 @@ record IncidentServiceAssumptions(AssumptionSource source, DeployedServices depl
       """;
 
   /**
-   * Finds the labels that name a service in an exporter's alerts, and mislead the fewest others.
+   * Finds up to two labels that could name the service in the alerts of an exporter. It prefers
+   * labels whose values match a deployed service, and which would misassign the fewest other
+   * alerts.
    */
   private static final String SERVICE_LABELS =
       """
@@ -52,19 +58,28 @@ record IncidentServiceAssumptions(AssumptionSource source, DeployedServices depl
       ORDER BY max(is_of_exporter AND fits) DESC, countIf(is_of_exporter AND fits) - countIf(NOT is_of_exporter AND NOT fits) DESC, name LIMIT 2
       """;
 
+  private final AssumptionSource source;
+  private final DeployedServices deployed;
+
+  IncidentServiceAssumptions(AssumptionSource source, DeployedServices deployed) {
+    this.source = source;
+    this.deployed = deployed;
+  }
+
   AssumptionList read() {
     List<ResultRow> rows =
         source.rows(source.bind(NAMES).bind("reasons", WarningReader.NO_SERVICE));
     List<Assumption> assumptions = new ArrayList<>();
     for (ResultRow row : rows) {
-      // The rows have the order of the list, and the search for a similar service is slow.
+      // Searching for a similar service is slow, so only the rows that will be listed get edits.
+      // The rows are already in the order of the list.
       assumptions.add(
           assumption(row, assumptions.size() < AssumptionList.MAX_SIZE ? edits(row) : List.of()));
     }
     return AssumptionList.of(
         "incidents",
         "Services of incidents",
-        "An incident can fail only the deployments of the service that its name fits.",
+        "An incident can mark a deployment as failed only if the name that it reports matches the deployed service.",
         assumptions,
         rows);
   }
@@ -77,7 +92,8 @@ record IncidentServiceAssumptions(AssumptionSource source, DeployedServices depl
 
   private Meaning meaning(ResultRow row) {
     if (isExporter(row)) {
-      String text = "Fails no deployment: it is an exporter. Set incidents.service_labels.";
+      String text =
+          "These incidents are not linked to a deployment, because this is the name of an exporter rather than a service. Set incidents.service_labels.";
       return new Meaning(text, DecidedBy.NOBODY, true);
     }
     if (!row.text("problem").isEmpty()) {
@@ -88,7 +104,9 @@ record IncidentServiceAssumptions(AssumptionSource source, DeployedServices depl
             " Check these services in the catalog: " + String.join(", ", listedServices(row)) + ".";
       }
       return new Meaning(
-          "Fails no deployment: " + row.text("problem") + "." + advice, DecidedBy.NOBODY, true);
+          "These incidents are not linked to a deployment: " + row.text("problem") + "." + advice,
+          DecidedBy.NOBODY,
+          true);
     }
     List<String> services = row.texts("fitting_services");
     String names =
@@ -99,7 +117,7 @@ record IncidentServiceAssumptions(AssumptionSource source, DeployedServices depl
     return new Meaning("Belongs to " + names + ".", decidedBy, false);
   }
 
-  /** Returns the catalog's services that the name fits. */
+  /** Returns the services in the catalog that match the row's name. */
   private List<String> listedServices(ResultRow row) {
     String name = row.text("name");
     List<String> fitting = row.texts("fitting_services");
@@ -110,7 +128,11 @@ record IncidentServiceAssumptions(AssumptionSource source, DeployedServices depl
         .toList();
   }
 
-  /** An alias for an exporter would blame one service for the alerts of a whole cluster. */
+  /**
+   * Returns whether the row's name is that of a Prometheus exporter rather than a service. No alias
+   * is suggested for an exporter, because it would blame one service for the alerts of a whole
+   * cluster.
+   */
   private static boolean isExporter(ResultRow row) {
     return row.isTrue("has_alerts")
         && !row.text("problem").isEmpty()
@@ -142,7 +164,10 @@ record IncidentServiceAssumptions(AssumptionSource source, DeployedServices depl
         .toList();
   }
 
-  /** Returns all services if they are few, and else the service with the most similar name. */
+  /**
+   * Returns the services to suggest for a name: all of them if there are few, and otherwise the one
+   * with the most similar name.
+   */
   private static List<String> likeliest(String name, List<String> services) {
     if (services.size() <= MAX_NAMED_SERVICES) {
       return services;

@@ -10,10 +10,16 @@ import dev.hookline.reports.setup.Assumption.Meaning;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Lists the types and labels that make an issue an incident, and the ways to close an issue. */
-record IssueAssumptions(AssumptionSource source) {
+/**
+ * Lists the types and labels that make an issue an incident, and the resolutions and statuses with
+ * which issues are closed.
+ */
+final class IssueAssumptions {
 
-  /** The kind is the key under incidents. */
+  /**
+   * Counts the issues by type and by label. The {@code kind} column is "types" or "labels", like
+   * the keys in the catalog's {@code incidents} section.
+   */
   private static final String TYPES =
       """
       SELECT word.1 AS kind, min(word.2) AS name, count() AS issues
@@ -24,7 +30,10 @@ record IssueAssumptions(AssumptionSource source) {
       GROUP BY kind, lowerUTF8(word.2) ORDER BY issues DESC, name, kind LIMIT {limit:UInt32}
       """;
 
-  /** Only Jira lets a company name its resolutions and statuses. */
+  /**
+   * Counts the resolved issues by resolution and by status. It covers only Jira, because only Jira
+   * lets a company define these names.
+   */
   private static final String RESOLUTIONS =
       """
       SELECT min(word) AS name, count() AS issues,
@@ -36,12 +45,18 @@ record IssueAssumptions(AssumptionSource source) {
       GROUP BY lowerUTF8(word) ORDER BY issues DESC, name LIMIT {limit:UInt32}
       """;
 
+  private final AssumptionSource source;
+
+  IssueAssumptions(AssumptionSource source) {
+    this.source = source;
+  }
+
   AssumptionList readTypes() {
     List<ResultRow> rows = source.rows(source.bind(TYPES));
     return AssumptionList.of(
         "issue-types",
         "Issue types and labels",
-        "An issue that is an incident can fail a deployment."
+        "An issue that counts as an incident can mark a deployment as failed."
             + " A label is listed only if it marks incidents, or sounds as if it could.",
         rows.stream().flatMap(this::typeOrLabel).toList(),
         rows);
@@ -72,17 +87,20 @@ record IssueAssumptions(AssumptionSource source) {
     String meaning =
         isDoubtful ? "Not an incident, although it sounds like one." : "Not an incident.";
     if (decision.matches()) {
-      meaning = incidents.matchAll() ? "An incident, if both type and label fit." : "An incident.";
+      meaning =
+          incidents.matchAll()
+              ? "An incident, if the issue has both a matching type and a matching label."
+              : "An incident.";
     }
     DecidedBy decidedBy = decision.decidedBy();
     Patterns.Decision bug = source.catalog().issues().bugs().decide(List.of(name));
     if (bug.matches() && !isDoubtful) {
-      meaning += " It counts as a bug, by issues.bugs.";
+      meaning += " It counts as a bug, because it matches issues.bugs.";
       decidedBy = decidedBy == DecidedBy.NOBODY ? bug.decidedBy() : decidedBy;
     }
     String key = row.text("kind");
     CatalogEdit include = edit("Count it as an incident", "incidents", key, name, true);
-    String effect = "Mark it as no incident";
+    String effect = "Do not count it as an incident";
     CatalogEdit exclude =
         isLabel && isDoubtful
             ? source.editor().excludeLast(effect, "incidents", key, incidents.labels(), name)

@@ -13,13 +13,19 @@ import java.util.Locale;
 import java.util.stream.Stream;
 
 /** Lists the accounts whose reviews do not count: bots, coding agents and outsiders. */
-record ReviewerAssumptions(AssumptionSource source, PeopleVisibility people) {
+final class ReviewerAssumptions {
   private static final String NOUN = "review";
 
-  /** The team that an edit puts a colleague in. Any team has the same effect. */
+  /**
+   * The team to which the suggested edit adds an outsider, so that their reviews count. Any other
+   * team would have the same effect.
+   */
   private static final String TEAM = "colleagues";
 
-  /** If people are hidden, all accounts with the same reason are one row. */
+  /**
+   * Counts the ignored reviews by account. If people are hidden, all accounts that are ignored for
+   * the same reason are grouped into one row.
+   */
   private static final String ACCOUNTS =
       """
       WITH arrayMap(name -> lowerUTF8(name), [concat(source, ':', reviewer_id), concat(source, ':', login), login]) AS names
@@ -31,6 +37,14 @@ record ReviewerAssumptions(AssumptionSource source, PeopleVisibility people) {
       FROM internal_ignored_reviews(org = {org:String}, `from` = {from:DateTime64(3, 'UTC')}, `to` = {to:DateTime64(3, 'UTC')})
       GROUP BY reason, is_listed, has_bot_suffix, account ORDER BY reviews DESC, account LIMIT {limit:UInt32}
       """;
+
+  private final AssumptionSource source;
+  private final PeopleVisibility people;
+
+  ReviewerAssumptions(AssumptionSource source, PeopleVisibility people) {
+    this.source = source;
+    this.people = people;
+  }
 
   AssumptionList read() {
     List<String> listed =
@@ -55,7 +69,11 @@ record ReviewerAssumptions(AssumptionSource source, PeopleVisibility people) {
         row.text("account"), row.number("reviews"), NOUN, meaning(row), edits(row));
   }
 
-  /** Strangers comment on a public repository, but an approval is often a colleague's. */
+  /**
+   * Explains why an account's reviews are ignored. An outsider is doubtful only after giving an
+   * approval, because strangers often comment on a public repository, whereas an approval usually
+   * comes from a colleague.
+   */
   private static Meaning meaning(ResultRow row) {
     if (row.isTrue("has_bot_suffix")) {
       return new Meaning("A bot, because of its login.", DecidedBy.DEFAULT, false);
@@ -68,7 +86,7 @@ record ReviewerAssumptions(AssumptionSource source, PeopleVisibility people) {
               "A coding agent.", row.isTrue("is_listed") ? decidedBy : DecidedBy.DEFAULT, false);
       default ->
           new Meaning(
-              "An outsider: the provider knows no tie to the repository, and no team has it.",
+              "An outsider: the provider reports no association with the repository, and the account is in no team.",
               decidedBy,
               row.number("approvals") > 0);
     };

@@ -11,10 +11,11 @@ import static dev.hookline.reports.setup.MetricGroup.TEAMS;
 import java.util.List;
 
 /**
- * A provider: how to connect it, and which of its events the metrics need.
+ * The Setup page's guide to one source: how to connect it, and which of its events the metrics
+ * need.
  *
- * @param name as in the column source
- * @param command connects the source; {@code %s} stands for the organisation
+ * @param name the value of the {@code source} column
+ * @param command the shell command that connects the source; {@code %s} stands for the organisation
  * @param about what the source supplies
  * @param note a limitation of the source; may be empty
  */
@@ -22,9 +23,9 @@ record SourceGuide(
     String name, String title, String command, String about, String note, List<Kind> kinds) {
 
   /**
-   * Events that are switched on together.
+   * A group of event types that are enabled together at the sender.
    *
-   * @param types a regular expression for the column event_type
+   * @param types a regular expression for the {@code event_type} column
    * @param advice what to do if no such event has arrived
    */
   record Kind(String title, String types, String advice, List<MetricGroup> neededFor) {}
@@ -116,7 +117,7 @@ record SourceGuide(
               "Alertmanager and Grafana",
               "hookline connect alertmanager %s",
               "Alerts as incidents, for the failure rate and the recovery time.",
-              "A silenced alert gets no resolve, so its incident has no recovery time.",
+              "No resolved notification is sent for a silenced alert, so its incident has no recovery time.",
               List.of(
                   kind("Firing alerts", "firing", "Route your alerts to the receiver.", FAILURES),
                   kind("Resolved alerts", "resolved", "Set send_resolved: true.", FAILURES))),
@@ -156,7 +157,7 @@ record SourceGuide(
               "",
               List.of()));
 
-  /** Returns a source whose events count for no metric, such as Standard Webhooks. */
+  /** Returns the guide for a source that feeds no metric, such as Standard Webhooks. */
   static SourceGuide other(String name) {
     return new SourceGuide(
         name,
@@ -171,12 +172,17 @@ record SourceGuide(
     return new Kind(title, types, advice, List.of(neededFor));
   }
 
-  /** Describes a GitHub event. The App of {@code hookline connect} subscribes to all of them. */
+  /**
+   * Describes a kind of GitHub event. The GitHub App that {@code hookline connect} creates
+   * subscribes to all of these kinds.
+   */
   private static Kind gitHub(String title, String types, MetricGroup... neededFor) {
     return kind(
         title,
         types,
-        "You may have none. Without the GitHub App, tick “" + title + "” in the webhook.",
+        "There may have been no such event yet. If you do not use the GitHub App, tick “"
+            + title
+            + "” in the webhook.",
         neededFor);
   }
 

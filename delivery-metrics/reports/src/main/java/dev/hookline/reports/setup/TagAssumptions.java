@@ -18,13 +18,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Lists the families of tags and releases, such as {@code v*} and {@code tokio-*}. */
-record TagAssumptions(AssumptionSource source, DeployedServices deployed) {
+/**
+ * Lists the families of tags and releases, such as {@code v*} and {@code tokio-*}, and whether each
+ * counts as a deployment.
+ */
+final class TagAssumptions {
 
   /**
-   * Groups the tags that differ only in their numbers; the newest stands for its group. Older tags
-   * are read too, because a pattern must exclude their families. A clone and its provider both
-   * report each tag.
+   * Groups the tags that differ only in their numbers, and represents each group by its newest tag.
+   * Tags from before the time range are read too, because a suggested pattern must exclude their
+   * families. A tag counts once even if both an imported clone and the provider report it.
    */
   private static final String TAGS =
       """
@@ -51,7 +54,7 @@ record TagAssumptions(AssumptionSource source, DeployedServices deployed) {
       ORDER BY tags DESC, newest_at DESC, repository, newest_tag LIMIT {limit:UInt32}
       """;
 
-  /** A family in one repository, with its rows of the query. */
+  /** A family of tags in one repository, with the result rows that belong to it. */
   private record Family(String name, List<String> patterns, List<ResultRow> rows) {
     long sum(String column) {
       return rows.stream().mapToLong(row -> row.number(column)).sum();
@@ -69,13 +72,24 @@ record TagAssumptions(AssumptionSource source, DeployedServices deployed) {
               .anyMatch(row -> row.number(column) > 0 && counted.matches(row.text("newest_tag")));
     }
 
-    /** Returns the entry that counts the releases, or the tags if most tags have no release. */
+    /**
+     * Returns a {@code deployments} rule that counts this family's releases, or its tags if most of
+     * them have no release.
+     */
     JsonNode rule(String repository) {
       boolean isReleased = !isCountedByDefault() && 2 * sum("releases") > sum("tags");
       ObjectNode rule = RuleAssumptions.rule(isReleased ? "release" : "tag", repository);
       patterns.forEach(rule.putArray("pattern")::add);
       return rule;
     }
+  }
+
+  private final AssumptionSource source;
+  private final DeployedServices deployed;
+
+  TagAssumptions(AssumptionSource source, DeployedServices deployed) {
+    this.source = source;
+    this.deployed = deployed;
   }
 
   AssumptionList read() {
@@ -103,7 +117,7 @@ record TagAssumptions(AssumptionSource source, DeployedServices deployed) {
       List<ResultRow> ownRows = family.tags().stream().map(rowByTag::get).toList();
       families.add(new Family(family.name(), family.patterns(), ownRows));
     }
-    // Counters such as deploy-812 are no versions, but they may mark deployments.
+    // Tags with a counter, such as deploy-812, are not versions, but they may mark deployments.
     for (ResultRow row : rows) {
       VersionTag.parse(row.text("newest_tag"))
           .filter(tag -> tag.isCounter() && tag.suffix().isEmpty() && !tag.prefix().isEmpty())
@@ -122,7 +136,8 @@ record TagAssumptions(AssumptionSource source, DeployedServices deployed) {
       } else if (family.isCountedByDefault()) {
         assumptions.addCountedByDefault(use);
       } else {
-        // A rule turns the default of a clone off, so the edit keeps what that default counts.
+        // Adding a rule turns off the default for imported clones, so the edit also adds a rule for
+        // the family that counts by default.
         List<JsonNode> rules =
             families.stream()
                 .filter(kept -> kept.equals(family) || kept.isCountedByDefault())

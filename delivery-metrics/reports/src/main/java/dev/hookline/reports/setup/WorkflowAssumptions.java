@@ -14,12 +14,18 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Lists the workflows and jobs that count as deployments, and those that could. */
-record WorkflowAssumptions(AssumptionSource source, DeployedServices deployed) {
+final class WorkflowAssumptions {
 
-  /** If fewer runs are on the default branch, tags or release branches start the workflow. */
+  /**
+   * The share of runs on the default branch below which a workflow is assumed to be triggered by
+   * tags or release branches.
+   */
   private static final double MIN_SHARE_ON_DEFAULT_BRANCH = 0.2;
 
-  /** Counts the successes of each workflow, and of each job whose name may match a pattern. */
+  /**
+   * Counts the successful runs of each workflow, and of each job that the catalog names or whose
+   * name suggests a deployment.
+   */
   private static final String WORKFLOWS =
       """
       WITH runs AS (
@@ -45,6 +51,14 @@ record WorkflowAssumptions(AssumptionSource source, DeployedServices deployed) {
       ORDER BY multiSearchAny(lower(workflow), {texts:Array(String)}) OR job != '' DESC, successes DESC, repository, workflow, job
       LIMIT {limit:UInt32}
       """;
+
+  private final AssumptionSource source;
+  private final DeployedServices deployed;
+
+  WorkflowAssumptions(AssumptionSource source, DeployedServices deployed) {
+    this.source = source;
+    this.deployed = deployed;
+  }
 
   AssumptionList read() {
     List<String> countedJobs =
@@ -73,12 +87,15 @@ record WorkflowAssumptions(AssumptionSource source, DeployedServices deployed) {
         rows);
   }
 
-  /** Returns whether the names say that a workflow, or its job if there is one, deploys. */
+  /**
+   * Returns whether the name of a workflow, or of its job if one is given, suggests a deployment.
+   */
   static Patterns.Decision hint(String workflow, String job) {
     if (job.isEmpty()) {
       return DEPLOYING_WORKFLOWS.decide(List.of(workflow));
     }
-    // The job must say that it deploys, but the workflow may name the target.
+    // The job's name must suggest a deployment. The workflow's name is checked too, because it may
+    // name the target environment.
     boolean deploys =
         DEPLOYING_WORKFLOWS.matches(job) && DEPLOYING_WORKFLOWS.matches(workflow + " " + job);
     return new Patterns.Decision(deploys, DecidedBy.DEFAULT);

@@ -10,7 +10,10 @@ import dev.hookline.reports.trace.TracePage.Status;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The page of a pull request or a direct commit: is it live, and where did it wait longest? */
+/**
+ * Builds the page of a pull request or a direct commit, which shows whether the change is live and
+ * where it waited longest.
+ */
 record ChangePage(ChangeRecords records, Wording wording, PeopleVisibility people) {
 
   TracePage page() {
@@ -18,7 +21,8 @@ record ChangePage(ChangeRecords records, Wording wording, PeopleVisibility peopl
     ResultRow row = status.row();
     List<Wait> waits = ChangeWaits.of(status, wording.now());
     Wait longest = ChangeWaits.longest(waits);
-    // The page says first where the change is missing, even if the change was reverted.
+    // "Partly live" takes precedence over "reverted", so that the page says where the change is
+    // missing.
     ChangeState state = status.isPartlyLive() ? ChangeState.PARTLY_LIVE : status.state();
     String guess = status.guess() == null ? "" : " Its deployment is a guess. " + status.guess();
     return new TracePage(
@@ -32,7 +36,7 @@ record ChangePage(ChangeRecords records, Wording wording, PeopleVisibility peopl
         new ChangeTimeline(records, wording).draw(waits, longest),
         records.incidents().isEmpty()
             ? List.of()
-            : List.of(new ListItems(wording).incidents(records.incidents(), "")),
+            : List.of(new ListItemFactory(wording).incidents(records.incidents(), "")),
         /* corrections= */ List.of());
   }
 
@@ -110,7 +114,8 @@ record ChangePage(ChangeRecords records, Wording wording, PeopleVisibility peopl
         Property.of("AI assistance", assistance(row)),
         Property.of(
             "Branch",
-            // Many teams start a branch name with the author, as in ada/fix-prices.
+            // The branch is personal data, because its name often includes the author, as in
+            // ada/fix-prices.
             people != PeopleVisibility.VISIBLE || pullRequest.text("head_ref").isEmpty()
                 ? ""
                 : pullRequest.text("head_ref") + " → " + pullRequest.text("base_ref")),

@@ -8,7 +8,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides where a change is, for the search and for the page of the change.
+ * Derives how far a change has come on its way to production, for the search and the change's page.
  *
  * @param change the row of {@code fact_changes}, with {@code is_guess}; missing before the merge
  * @param pullRequest the row of {@code fact_pull_requests}; missing for a direct commit
@@ -44,31 +44,37 @@ public record ChangeStatus(ResultRow change, ResultRow pullRequest, List<ResultR
         : ChangeState.WAITING_FOR_REVIEW;
   }
 
-  /** Returns whether the pull request was ready, and perhaps reviewed, before its first event. */
+  /**
+   * Returns whether the pull request was already ready for review when its first event arrived, so
+   * that earlier reviews may be unknown.
+   */
   public boolean mayHaveUnseenReviews() {
     return !pullRequest.has("ready_at") && !pullRequest.isTrue("draft");
   }
 
-  /** Returns whether some of its services run the change, but not all. */
+  /** Returns whether the change is live in some of its services, but not in all. */
   boolean isPartlyLive() {
     return !liveServices().isEmpty()
         && !(pendingServices().isEmpty() && rolledBackServices().isEmpty());
   }
 
   /**
-   * Returns why the link to a deployment is a guess, and what would make it certain. Returns null
-   * if the links of all services are certain.
+   * Returns why the change's link to a deployment is a guess, and what would make it certain.
+   * Returns null if the links are certain for all services.
    */
   public @Nullable String guess() {
     if (!change.isTrue("is_guess")) {
       return null;
     }
     return pullRequest.isTrue("is_merge_guessed")
-        ? Guesses.ASSUMED_MERGE
-        : Guesses.reasonAndRemedy(deployments);
+        ? GuessExplanations.ASSUMED_MERGE
+        : GuessExplanations.reasonAndRemedy(deployments);
   }
 
-  /** Returns whether it is live only by a guess. A later deployment may prove a guessed link. */
+  /**
+   * Returns whether the change counts as live only because of a guess. Even if the link to its
+   * first deployment is a guess, a later deployment can prove that it is live.
+   */
   public boolean isProbablyLive() {
     return state() == ChangeState.LIVE
         && change.isTrue("is_guess")
@@ -100,12 +106,18 @@ public record ChangeStatus(ResultRow change, ResultRow pullRequest, List<ResultR
         .toList();
   }
 
-  /** Returns a row with the columns that changes and pull requests share. */
+  /**
+   * Returns the change's row or, before the merge, the pull request's row. The two tables share
+   * most columns.
+   */
   public ResultRow row() {
     return change.exists() ? change : pullRequest;
   }
 
-  /** Returns the start of the lead time: the first commit, unless that is dated too late. */
+  /**
+   * Returns the start of the lead time. This is the time of the first commit, but no later than
+   * when the pull request was opened or the commit was pushed.
+   */
   Instant startedAt() {
     ResultRow row = pullRequest.exists() ? pullRequest : change;
     String latest = pullRequest.exists() ? "created_at" : "merged_at";

@@ -11,9 +11,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/** Reads where several changes of an organisation are deployed. */
-public record ChangeStatusReader(ClickHouseClient clickhouse, String org) {
-  // Both queries name the scopes, which are in the primary key, so they read few rows.
+/** Reads the deployment status of several changes of an organisation at once. */
+public final class ChangeStatusReader {
+  // Both queries filter by scope, which is part of the primary key, so they read few rows.
   private static final String DEPLOYMENT_STATUS =
       """
       SELECT change_key, why_not, deployment_keys, live_services, pending_services,
@@ -33,10 +33,18 @@ public record ChangeStatusReader(ClickHouseClient clickhouse, String org) {
           AND deployment_key IN {keys:Array(String)} AND succeeded_at IS NOT NULL
       """;
 
-  /** Keeps a list of keys within the size limit of a query parameter. */
+  /** The number of keys in one query, chosen to stay within the size limit of a query parameter. */
   private static final int KEYS_PER_QUERY = 200;
 
-  /** Takes rows of pull requests and of direct commits, and keeps their order. */
+  private final ClickHouseClient clickhouse;
+  private final String org;
+
+  public ChangeStatusReader(ClickHouseClient clickhouse, String org) {
+    this.clickhouse = clickhouse;
+    this.org = org;
+  }
+
+  /** Returns the status of each given pull request or direct commit, in the same order. */
   public List<ChangeStatus> read(List<ResultRow> changes) {
     List<String> scopes = changes.stream().map(row -> row.text("scope")).distinct().toList();
     Stream<String> mergedKeys =

@@ -9,7 +9,7 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The timeline of a change, from its tickets to its failures and its revert. */
+/** Builds the timeline of a change, from the creation of its tickets to any failure or revert. */
 final class ChangeTimeline {
   private final ChangeRecords records;
   private final ChangeStatus status;
@@ -27,14 +27,14 @@ final class ChangeTimeline {
     records.tickets().forEach(this::addTicket);
     addOpening();
     waits.stream().filter(wait -> !wait.isDeployment()).forEach(wait -> addWait(wait, longest));
-    ActivityLanes activities = new ActivityLanes(timeline, wording);
+    ActivityLaneBuilder activities = new ActivityLaneBuilder(timeline, wording);
     activities.addReviews(records.reviews(), records.reviewerLogins());
     activities.addRuns(records.runs());
     String outcome = status.change().exists() ? "Merged" : "Closed without a merge";
     timeline.addStep(status.endedAt(), status.pullRequest().exists() ? outcome : "Pushed");
     waits.stream().filter(Wait::isDeployment).forEach(wait -> addWait(wait, longest));
     for (ResultRow deployment : status.deployments()) {
-      Label label = ListItems.deployedTo(deployment, deployment.text("environment"));
+      Label label = ListItemFactory.deployedTo(deployment, deployment.text("environment"));
       timeline.addStep(deployment.timeOrNull("succeeded_at"), "good", label);
     }
     FailureSteps.addIncidentSteps(timeline, records.incidents());
@@ -136,7 +136,7 @@ final class ChangeTimeline {
     }
   }
 
-  /** Adds notes about what is unknown or out of order. */
+  /** Adds notes about times that are unknown or out of order, and about truncated lists. */
   private void addWarnings(List<Wait> waits) {
     ResultRow row = status.row();
     Instant firstCommit = row.timeOrNull("first_commit_at");
@@ -148,7 +148,7 @@ final class ChangeTimeline {
           "The first commit is dated after it was opened or pushed, so coding starts then.");
     }
     if (status.pullRequest().isTrue("is_merge_guessed")) {
-      timeline.addNote(Guesses.ASSUMED_MERGE);
+      timeline.addNote(GuessExplanations.ASSUMED_MERGE);
     }
     if (status.change().exists() && !row.has("coding_seconds")) {
       timeline.addNote(

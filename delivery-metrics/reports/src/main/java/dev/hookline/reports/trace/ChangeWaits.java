@@ -12,17 +12,21 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The waits of a change from its first commit to each of its services, in their order. */
+/**
+ * Splits the lead time of a change into consecutive phases: coding, the wait for the first review,
+ * the review, and the wait for the deployment of each service.
+ */
 final class ChangeWaits {
 
   /**
-   * One wait.
+   * One phase of the lead time.
    *
-   * @param phrase completes "it waited longest"; empty for coding, which is no wait
-   * @param to null while the wait has not ended
-   * @param seconds as in the lead time, where time as a draft is coding
-   * @param workingSeconds the part within the working hours; all seconds for coding or a direct
-   *     commit
+   * @param phrase completes the sentence "it waited longest ..."; empty for coding, which does not
+   *     count as waiting
+   * @param to null while the phase has not ended
+   * @param seconds the duration as the lead time counts it, where time as a draft belongs to coding
+   * @param workingSeconds the part within the working hours; equal to {@code seconds} for coding
+   *     and for a direct commit
    */
   record Wait(
       String kind,
@@ -66,9 +70,7 @@ final class ChangeWaits {
     return builder.waits;
   }
 
-  /**
-   * Returns the longest bar of the timeline that is not coding; null if the change never waited.
-   */
+  /** Returns the longest phase other than coding, or null if the change never waited. */
   static @Nullable Wait longest(List<Wait> waits) {
     return waits.stream()
         .filter(wait -> !wait.kind().equals("coding") && wait.seconds() > 0)
@@ -116,7 +118,10 @@ final class ChangeWaits {
     }
   }
 
-  /** Adds a wait that starts where the previous wait ended. A time out of order gives 0 s. */
+  /**
+   * Adds a phase that starts where the previous one ended. An end before that start is moved up to
+   * the start.
+   */
   private void add(String kind, Label label, String phrase, @Nullable Instant until) {
     Instant to = until == null ? null : Collections.max(List.of(previousEnd, until));
     long seconds =
@@ -151,7 +156,11 @@ final class ChangeWaits {
     for (ResultRow deployment : status.deployments()) {
       Instant to = Collections.max(List.of(mergedAt, deployment.time("live_at")));
       addDeployment(
-          deployment.text("service"), merged + " → live", ListItems.link(deployment), mergedAt, to);
+          deployment.text("service"),
+          merged + " → live",
+          ListItemFactory.link(deployment),
+          mergedAt,
+          to);
     }
     status.pendingServices().stream()
         .limit(FactQueries.MAX_LISTED)

@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** The page of a deployment: what it shipped, and what went wrong after it. */
-record DeploymentPage(FactQueries facts, ResultRow deployment, Wording wording) {
+/** Builds the page of a deployment, which shows what it shipped and what went wrong afterwards. */
+final class DeploymentPage {
   private static final Map<String, String> METHODS =
       Map.of(
           "deployment_status", "A deployment status",
@@ -25,6 +25,16 @@ record DeploymentPage(FactQueries facts, ResultRow deployment, Wording wording) 
           "flux", "An event of Flux",
           "api", "A report to the API");
 
+  private final FactQueries facts;
+  private final ResultRow deployment;
+  private final Wording wording;
+
+  DeploymentPage(FactQueries facts, ResultRow deployment, Wording wording) {
+    this.facts = facts;
+    this.deployment = deployment;
+    this.wording = wording;
+  }
+
   TracePage page(List<TracePage.Offer> corrections) {
     AsyncQuery<ResultRow> previous = AsyncQuery.start(() -> facts.neighbour(deployment, false));
     AsyncQuery<ResultRow> next = AsyncQuery.start(() -> facts.neighbour(deployment, true));
@@ -33,13 +43,13 @@ record DeploymentPage(FactQueries facts, ResultRow deployment, Wording wording) 
     ResultRow rollout = firstOfRollout.exists() ? firstOfRollout : deployment;
     List<ResultRow> changes = facts.changesOf(rollout);
     List<ResultRow> incidents = facts.incidentsOf(List.of(rollout));
-    ListItems items = new ListItems(wording);
+    ListItemFactory items = new ListItemFactory(wording);
     return new TracePage(
         "Deployment of " + deployment.text("service"),
-        "%s to %s".formatted(deployment.text("service"), ListItems.environment(deployment)),
-        ListItems.statusOfDeployment(deployment),
+        "%s to %s".formatted(deployment.text("service"), ListItemFactory.environment(deployment)),
+        ListItemFactory.statusOfDeployment(deployment),
         answer(ResultRow.total(changes))
-            + (deployment.isTrue("is_sha_guessed") ? " " + Guesses.ASSUMED_ROLLBACK : "")
+            + (deployment.isTrue("is_sha_guessed") ? " " + GuessExplanations.ASSUMED_ROLLBACK : "")
             + guessedCause(incidents)
             + Wording.correction(deployment)
             + guessedChanges(changes, rollout),
@@ -65,7 +75,7 @@ record DeploymentPage(FactQueries facts, ResultRow deployment, Wording wording) 
     if (live == null) {
       return "%s: it was created on %s, and no success was reported."
           .formatted(
-              ListItems.statusOfDeployment(deployment).text(),
+              ListItemFactory.statusOfDeployment(deployment).text(),
               wording.time(deployment.time("created_at")));
     }
     String outcome =
@@ -96,10 +106,13 @@ record DeploymentPage(FactQueries facts, ResultRow deployment, Wording wording) 
             guesses == 1 ? "it" : "them",
             rollout.isTrue("is_sha_guessed")
                 ? ""
-                : " " + Guesses.reasonAndRemedy(List.of(rollout)));
+                : " " + GuessExplanations.reasonAndRemedy(List.of(rollout)));
   }
 
-  /** Warns if the failure is known only from incidents that do not name the deployment. */
+  /**
+   * Returns a caveat if the deployment counts as failed only because of incidents that were linked
+   * to it by time; otherwise an empty string.
+   */
   private String guessedCause(List<ResultRow> incidents) {
     boolean isByTime =
         deployment.text("failure").equals("incident")
@@ -157,10 +170,10 @@ record DeploymentPage(FactQueries facts, ResultRow deployment, Wording wording) 
         Property.of(
             "Rollout",
             firstOfRollout.exists() ? "Began in " + firstOfRollout.text("environment") : "",
-            ListItems.link(firstOfRollout)));
+            ListItemFactory.link(firstOfRollout)));
   }
 
-  private Section neighbours(ListItems items, ResultRow previous, ResultRow next) {
+  private Section neighbours(ListItemFactory items, ResultRow previous, ResultRow next) {
     List<Item> found = new ArrayList<>();
     List<String> missing = new ArrayList<>();
     for (String name : List.of("Previous", "Next")) {

@@ -13,14 +13,15 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * The queries of the trace pages, for one organisation. Every list has a limit.
+ * Reads one organisation's facts for the pages of changes, issues, deployments and incidents. Every
+ * query has a row limit.
  *
- * <p>A view would merge all rows of the organisation before it filters them. So {@link #select}
- * states its condition twice. The subquery finds the primary keys from a few columns, and FINAL
- * merges only their granules. The outer condition then drops rows whose newest version no longer
- * matches.
+ * <p>The queries read the tables directly, because a view would merge all rows of the organisation
+ * before filtering them. {@link #select} therefore applies its condition twice. A subquery finds
+ * the primary keys by reading a few columns, so that FINAL merges only their granules. The outer
+ * condition then drops the rows whose newest version no longer matches.
  */
-record FactQueries(ClickHouseClient clickhouse, String org) {
+final class FactQueries {
   static final int MAX_LISTED = 100;
   private static final int MAX_DRAWN = 300;
   private static final int MAX_TICKETS = 3;
@@ -50,6 +51,22 @@ record FactQueries(ClickHouseClient clickhouse, String org) {
       """
       scope, id, issue_key, leftUTF8(title, 400) AS title, type, priority, status, category, created_at,
       resolved_at, lead_seconds, parent_key, leftUTF8(parent_title, 400) AS parent_title, url""";
+
+  private final ClickHouseClient clickhouse;
+  private final String org;
+
+  FactQueries(ClickHouseClient clickhouse, String org) {
+    this.clickhouse = clickhouse;
+    this.org = org;
+  }
+
+  ClickHouseClient clickhouse() {
+    return clickhouse;
+  }
+
+  String org() {
+    return org;
+  }
 
   ResultRow change(String key) {
     String columns =
@@ -106,7 +123,10 @@ record FactQueries(ClickHouseClient clickhouse, String org) {
     return newest("fact_issues", ISSUE_COLUMNS, "parent_key IN {keys:Array(String)}", keys);
   }
 
-  /** Returns the newest pull requests and the newest direct commits that name one of the issues. */
+  /**
+   * Returns two lists of the newest changes that refer to one of the issues: the pull requests, and
+   * the direct commits.
+   */
   List<List<ResultRow>> changesNaming(List<String> keys) {
     String condition = "hasAny(issue_keys, {keys:Array(String)})";
     return List.of(
@@ -146,7 +166,10 @@ record FactQueries(ClickHouseClient clickhouse, String org) {
     return rowsForKeys(bindColumns(query, change, "scope"), change.texts("deployment_keys"));
   }
 
-  /** The column {@code is_guess} is about the link to this deployment's service. */
+  /**
+   * Returns the changes that a deployment delivered, newest first. The {@code is_guess} column says
+   * whether the link is a guess for this deployment's service.
+   */
   List<ResultRow> changesOf(ResultRow deployment) {
     String columns =
         """
@@ -172,7 +195,8 @@ record FactQueries(ClickHouseClient clickhouse, String org) {
   }
 
   /**
-   * Returns the service's previous or next deployment, to production or to the same environment.
+   * Returns the previous or next deployment of the same service: any production deployment if the
+   * given one is in production, and otherwise one to the same environment.
    */
   ResultRow neighbour(ResultRow deployment, boolean isNext) {
     String condition =
@@ -187,7 +211,10 @@ record FactQueries(ClickHouseClient clickhouse, String org) {
             .bind("at", deployment.time("live_at")));
   }
 
-  /** Returns the first success of a deployment's rollout, which has the changes and incidents. */
+  /**
+   * Returns the first successful deployment of the same rollout, to which the rollout's changes and
+   * incidents are linked.
+   */
   ResultRow firstOfRollout(ResultRow deployment) {
     String query =
         oldestDeployments(
@@ -215,8 +242,9 @@ record FactQueries(ClickHouseClient clickhouse, String org) {
   }
 
   /**
-   * Returns the CI runs for a change's commits, and for its branch while the change was open. A
-   * branch name may be reused later, and a fork's branch may have the name of the base branch.
+   * Returns the CI runs for a change's commits, and for its branch while the change was open. The
+   * time limit is needed because a branch name can be reused later. The branch is ignored if it has
+   * the name of the base branch, which can happen in a fork.
    */
   List<ResultRow> runsOf(ChangeStatus status, Instant now) {
     String query =
@@ -264,7 +292,7 @@ record FactQueries(ClickHouseClient clickhouse, String org) {
         distinctValues(tickets, "issue_key"));
   }
 
-  /** Returns the login of each reviewer, by the column {@code person}. */
+  /** Returns the login of each reviewer, keyed by the {@code person} column. */
   Map<String, String> loginsOf(List<ResultRow> reviews, String source) {
     String query =
         """
@@ -277,7 +305,9 @@ record FactQueries(ClickHouseClient clickhouse, String org) {
         .collect(toMap(row -> row.text("person"), row -> row.text("first_login")));
   }
 
-  /** Returns the query for the first facts that meet a condition. */
+  /**
+   * Builds a query for the first rows of a fact table that meet a condition, in the given order.
+   */
   private static String select(
       String table, String columns, String condition, String order, int limit) {
     return """
@@ -297,7 +327,7 @@ record FactQueries(ClickHouseClient clickhouse, String org) {
     return rows.stream().map(row -> row.text(column)).distinct().toList();
   }
 
-  /** Binds the parameter {@code keys}. Sends no query if there are no keys. */
+  /** Runs a query with the {@code keys} parameter bound. Skips the query if there are no keys. */
   private List<ResultRow> rowsForKeys(Sql query, List<String> keys) {
     return keys.isEmpty() ? List.of() : rows(query.bind("keys", keys));
   }

@@ -7,15 +7,28 @@ import dev.hookline.reports.trace.TracePage.Section;
 import java.time.Instant;
 import java.util.List;
 
-/** The page of an incident: the deployment that it is linked to, its changes, and the recovery. */
-record IncidentPage(FactQueries facts, ResultRow incident, Wording wording) {
+/**
+ * Builds the page of an incident, which shows the linked deployment, that deployment's changes, and
+ * the recovery.
+ */
+final class IncidentPage {
+
+  private final FactQueries facts;
+  private final ResultRow incident;
+  private final Wording wording;
+
+  IncidentPage(FactQueries facts, ResultRow incident, Wording wording) {
+    this.facts = facts;
+    this.incident = incident;
+    this.wording = wording;
+  }
 
   TracePage page(List<TracePage.Offer> corrections) {
     ResultRow cause = facts.deployment(incident.text("deployment_key"));
     return new TracePage(
         Wording.incidentTitle(incident),
         incident.text("title"),
-        ListItems.statusOfIncident(incident),
+        ListItemFactory.statusOfIncident(incident),
         answer(cause) + Wording.correction(incident),
         Wording.url(incident),
         incident.text("entity_id"),
@@ -28,7 +41,7 @@ record IncidentPage(FactQueries facts, ResultRow incident, Wording wording) {
   private String answer(ResultRow cause) {
     Instant opened = incident.time("opened_at");
     Instant resolved = incident.timeOrNull("resolved_at");
-    // A silenced alert gets no resolve, so it may have ended long ago.
+    // A silenced alert sends no resolved notification, so it may have ended long ago.
     String open =
         incident.text("source").equals("alertmanager") ? "Without a resolve for " : "Open for ";
     String state =
@@ -63,7 +76,7 @@ record IncidentPage(FactQueries facts, ResultRow incident, Wording wording) {
     if (cause.exists()) {
       Instant live = cause.time("live_at");
       timeline.focusOn(live);
-      timeline.addStep(live, "", ListItems.deployedTo(cause, cause.text("environment")));
+      timeline.addStep(live, "", ListItemFactory.deployedTo(cause, cause.text("environment")));
       if (live.isBefore(opened)) {
         timeline.addWait("pickup", new Label("Before the incident", "live → opened"), live, opened);
       }
@@ -100,7 +113,7 @@ record IncidentPage(FactQueries facts, ResultRow incident, Wording wording) {
   }
 
   private List<Section> sections(ResultRow cause) {
-    ListItems items = new ListItems(wording);
+    ListItemFactory items = new ListItemFactory(wording);
     return List.of(
         items.changes(
             "Changes of that deployment",

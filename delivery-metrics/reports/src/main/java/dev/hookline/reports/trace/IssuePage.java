@@ -13,11 +13,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The page of a ticket: its statuses, its changes, and when they went live.
+ * Builds the page of a ticket, which shows its statuses, its changes, and when they went live.
  *
- * @param issue missing if no event of the ticket is known
- * @param changes of the ticket, its children and their children; oldest first
- * @param isTruncated whether there are more such tickets or changes than a list holds
+ * @param issue {@link ResultRow#MISSING} if no event about the ticket itself has arrived
+ * @param changes the changes of the ticket, its children and its grandchildren; oldest first
+ * @param isTruncated whether some of these tickets or changes were left out because of a row limit
  */
 record IssuePage(
     String key,
@@ -28,7 +28,7 @@ record IssuePage(
     boolean isTruncated,
     Wording wording) {
 
-  /** Returns nothing if no event names the key. */
+  /** Reads a ticket with its children and changes. Returns empty if no event mentions the key. */
   static Optional<IssuePage> read(FactQueries facts, String key, Wording wording) {
     ResultRow issue = facts.issue(key);
     List<ResultRow> children = facts.childrenOf(List.of(key));
@@ -61,7 +61,7 @@ record IssuePage(
       sections.add(new Section("Changes", changes.stream().map(this::item).toList(), ""));
     }
     if (!children.isEmpty()) {
-      sections.add(new ListItems(wording).issues("Child tickets", children));
+      sections.add(new ListItemFactory(wording).issues("Child tickets", children));
     }
     String parent = issue.text("parent_key");
     String leadTime = Numbers.duration((double) issue.number("lead_seconds"));
@@ -88,7 +88,10 @@ record IssuePage(
         /* corrections= */ List.of());
   }
 
-  /** Says how many changes are live. Reverts and closed pull requests do not deliver a ticket. */
+  /**
+   * Returns sentences that say how many of the ticket's changes are live. Reverts and closed pull
+   * requests are not counted, because they do not deliver the ticket.
+   */
   private String progress() {
     List<ChangeStatus> delivering =
         changes.stream()

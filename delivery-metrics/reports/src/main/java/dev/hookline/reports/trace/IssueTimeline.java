@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The timeline of a ticket: a lane for each status, and a lane for each change. */
+/** Builds the timeline of a ticket, with a lane for each status and a lane for each change. */
 final class IssueTimeline {
   private final Wording wording;
   private final TimelineBuilder timeline;
@@ -31,7 +31,8 @@ final class IssueTimeline {
         (status, periods) ->
             timeline.addLane("ticket", new Label(status, "status of the ticket"), periods));
     changes.forEach(this::addChange);
-    // Otherwise the changes have the focus, so a year in the backlog leaves room for them.
+    // If there are changes, the axis focuses on them instead, so that a year in the backlog does
+    // not squeeze their bars.
     if (changes.isEmpty()) {
       timeline.focusOn(issue.timeOrNull("created_at"));
       timeline.focusOn(issue.timeOrNull("resolved_at"));
@@ -67,7 +68,8 @@ final class IssueTimeline {
   }
 
   /**
-   * Returns whether a status is the one that the last change set, or else can be a first status.
+   * Returns whether an issue's current status is consistent with its known transitions. It must be
+   * the status that the last transition set or, without any transition, a possible initial status.
    */
   private static boolean follows(@Nullable String lastSet, String status, String category) {
     return lastSet == null ? category.isEmpty() || category.equals("new") : lastSet.equals(status);
@@ -95,7 +97,8 @@ final class IssueTimeline {
     timeline.addStep(change.endedAt(), "", new Label(name + " " + outcome, "", link));
     timeline.addStep(row.timeOrNull("reverted_at"), "bad", new Label(name + " reverted", "", link));
     for (ResultRow deployment : change.deployments()) {
-      timeline.addStep(deployment.time("live_at"), "good", ListItems.deployedTo(deployment, name));
+      timeline.addStep(
+          deployment.time("live_at"), "good", ListItemFactory.deployedTo(deployment, name));
     }
   }
 }

@@ -11,19 +11,20 @@ import java.time.ZoneId;
 import java.util.Optional;
 
 /**
- * Reads the page of one object of an organisation. Each method returns nothing for an unknown key,
- * and throws a {@link dev.hookline.clients.clickhouse.ClickHouseException} if a query fails.
+ * Reads the detail pages of an organisation's changes, issues, deployments, incidents and events.
+ * Each method returns empty for an unknown key, and throws a {@link
+ * dev.hookline.clients.clickhouse.ClickHouseException} if a query fails.
  */
 public final class TraceReader {
   private final FactQueries facts;
   private final PeopleVisibility people;
   private final Wording wording;
-  private final CorrectionOffers offers;
+  private final CorrectionSuggester offers;
 
   /**
    * Creates a reader for one request.
    *
-   * @param zone in which times are shown and weekends begin
+   * @param zone the time zone in which times are shown and weekends begin
    * @param now the current time, used to measure unfinished waits
    */
   public TraceReader(
@@ -31,7 +32,7 @@ public final class TraceReader {
     this.facts = new FactQueries(clickhouse, org);
     this.people = people;
     this.wording = new Wording(zone, now);
-    this.offers = new CorrectionOffers(new CorrectionCheck(clickhouse, org));
+    this.offers = new CorrectionSuggester(new CorrectionCheck(clickhouse, org));
   }
 
   /** Reads a pull request in any state, or a direct commit, by its {@code change_key}. */
@@ -40,7 +41,10 @@ public final class TraceReader {
         .map(records -> new ChangePage(records, wording, people).page());
   }
 
-  /** Reads a ticket by its {@code issue_key}. A key that only others name has a page too. */
+  /**
+   * Reads a ticket by its {@code issue_key}. A ticket has a page even if it is only mentioned by
+   * changes or by child tickets.
+   */
   public Optional<TracePage> issue(String key) {
     return IssuePage.read(facts, key, wording).map(IssuePage::page);
   }

@@ -20,7 +20,7 @@ class DoraSummaryTest {
   @ParameterizedTest
   @CsvSource({"21, 21 a week", "1, 1 a week", "0.5, 0.5 a week", "0.019, 0.019 a week"})
   void aFrequencyIsAlwaysPerWeekAndNeverRoundedToZero(double perWeek, String text) {
-    assertThat(Scale.PER_WEEK.cell(DoubleNode.valueOf(perWeek)).text()).isEqualTo(text);
+    assertThat(ValueFormat.PER_WEEK.cell(DoubleNode.valueOf(perWeek)).text()).isEqualTo(text);
   }
 
   @ParameterizedTest

@@ -26,14 +26,19 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** The findings, from the facts to {@code v_findings}. Each test has its own organisations. */
+/**
+ * Tests the computation of findings, from the facts to {@code v_findings}. Each test has its own
+ * organisations.
+ */
 class FindingsIT {
   @RegisterExtension
   static final ServersExtension SERVERS = ServersExtension.with(ServerType.CLICKHOUSE);
 
   private static final Instant MONDAY = Instant.parse("2026-12-21T00:30:00Z");
 
-  /** A deployment each day until 40 days ago. Those of the last 50 days before that failed. */
+  /**
+   * Inserts one deployment a day for 200 days, ending 40 days ago. The newest 50 of them failed.
+   */
   private static final String DEPLOYMENTS =
       """
       INSERT INTO fact_deployments (org, row_id, service, succeeded_at, counted, failed)
@@ -86,7 +91,7 @@ class FindingsIT {
     }
     PanelFilter filter = PanelFilter.of("acme", MONDAY.minus(Duration.ofDays(90)), MONDAY);
     JsonNode teamVerdict = new VerdictLookup(client, filter, "team").of("finance").get("lead-time");
-    assertThat(VerdictLookup.cell(teamVerdict, Scale.PER_WEEK).text())
+    assertThat(VerdictLookup.cell(teamVerdict, ValueFormat.PER_WEEK).text())
         .startsWith("worse due to payments:");
     assertThat(Assumptions.read(client, filter, PeopleVisibility.HIDDEN).lists())
         .extracting(AssumptionList::id)
@@ -158,7 +163,10 @@ class FindingsIT {
     assertThat(shiftsOfClone("old-clone", "week > 30")).isEmpty();
   }
 
-  /** A clone has a commit and a release on each working day that meets a condition. */
+  /**
+   * Returns the shifts of an imported clone that has a commit and a release on each working day
+   * that meets the condition.
+   */
   private static List<String> shiftsOfClone(String org, String condition) {
     run(
         """
@@ -182,7 +190,10 @@ class FindingsIT {
     return findings(org, MONDAY, "text");
   }
 
-  /** Two services of one team deploy on each day that meets a condition. Day 0 is yesterday. */
+  /**
+   * Returns the shifts of two services of one team that deploy on each day that meets the
+   * condition. Day 0 is yesterday.
+   */
   private static List<String> shiftsOfDailyDeployments(String org, String condition) {
     run(
         """

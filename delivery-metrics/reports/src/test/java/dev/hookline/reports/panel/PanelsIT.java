@@ -27,8 +27,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * The panels agree with each other. The organisation acme is simulated. The organisation large has
- * 300 services, whose facts are inserted directly.
+ * Tests that the panels agree with each other. The "acme" organisation is simulated, and the
+ * "large" organisation has 300 services whose facts are inserted directly.
  */
 class PanelsIT {
   @RegisterExtension
@@ -46,7 +46,7 @@ class PanelsIT {
           toDateTime('2026-03-01 12:00:00', 'UTC') - day * 86400 AS at FROM numbers(18000))
       """;
 
-  /** The reviews of s7 got slow 28 days ago. Each third change is assisted. */
+  /** The reviews of s7 became slow 28 days ago. Every third change is AI-assisted. */
   private static final String CHANGES =
       """
       INSERT INTO fact_changes (org, row_id, number, author_kind, assistant, repo_id, service, services, merged_at, deployed_at,
@@ -67,8 +67,8 @@ class PanelsIT {
       """;
 
   /**
-   * The lead time of s7 shifted on Monday, 2 February, in Berlin. Too few of its deployments
-   * failed.
+   * The lead time of s7 shifted on Monday, 2 February, Berlin time. Its failure rate has too little
+   * data to test.
    */
   private static final String FINDINGS =
       """
@@ -101,7 +101,10 @@ class PanelsIT {
       FROM (SELECT number, number % 300 AS j, intDiv(number, 300) AS run FROM numbers(600))
       """;
 
-  /** All have waited for years. 55 are active in s1, and 60 are not in s2. */
+  /**
+   * Pull requests that have all waited for years: 55 in s1 with recent activity, and 60 in s2
+   * without.
+   */
   private static final String QUEUE =
       """
       INSERT INTO fact_pull_requests (org, row_id, number, services, next_actor, waiting_since, last_activity_at)
@@ -184,7 +187,7 @@ class PanelsIT {
     List<Map<String, Cell>> rows = rows("services", filter);
 
     assertThat(rows.stream().map(row -> row.get("service").text())).hasSize(301).isSorted();
-    assertThat(new KnownNames(client).services("large")).hasSize(300);
+    assertThat(new NameLookup(client).services("large")).hasSize(300);
     assertThat(texts(rows.get(0), "service", "lead_time", "lead_time_counts"))
         .containsExactly("library", "–", "no deployments");
     assertThat(rows)
@@ -420,7 +423,7 @@ class PanelsIT {
             ('git', 92, 'acme/lib', 5), ('git', 93, 'acme/lib', 6))
         """));
 
-    assertThat(new KnownNames(client).repositories("renamed"))
+    assertThat(new NameLookup(client).repositories("renamed"))
         .isEqualTo(Map.of("acme/store", 1L, "acme/lib", 92L));
   }
 
@@ -432,14 +435,17 @@ class PanelsIT {
     assertThat(value.asDouble()).as(explains).isEqualTo(total);
   }
 
-  /** The four weeks before the end, unless the pairs of names and values say otherwise. */
+  /**
+   * Returns a filter for the last four weeks of the data. The pairs of names and values override
+   * its parameters.
+   */
   static PanelFilter filter(String org, String... pairs) {
     Map<String, String> input =
         new HashMap<>(Map.of("org", org, "from", "2026-02-02", "to", "2026-03-02"));
     for (int i = 0; i < pairs.length; i += 2) {
       input.put(pairs[i], pairs[i + 1]);
     }
-    return PanelFilter.parse(input, new KnownNames(client), END);
+    return PanelFilter.parse(input, new NameLookup(client), END);
   }
 
   private static ResultTable table(String panel, PanelFilter filter) {

@@ -14,7 +14,7 @@ import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.simulator.organisation.Webhook;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.testsupport.junit.ServersExtension;
-import dev.hookline.testsupport.proxy.RowCountingProxy;
+import dev.hookline.testsupport.proxy.ClickHouseProxy;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -27,7 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the search finds in {@link SearchedHistory}, and what it says about each change. */
+/** Tests what the search finds in {@link SearchedHistory}, and what it says about each change. */
 class SearchIT {
   @RegisterExtension
   static final ServersExtension SERVERS = ServersExtension.with(ServerType.CLICKHOUSE);
@@ -130,7 +130,7 @@ class SearchIT {
         "SELECT 1 FROM system.mutations WHERE database = currentDatabase() AND NOT is_done";
     await().atMost(Duration.ofMinutes(2)).until(() -> writer.text(running, "TSV").isEmpty());
 
-    try (RowCountingProxy proxy = new RowCountingProxy(database.url().toString())) {
+    try (ClickHouseProxy proxy = new ClickHouseProxy(database.url().toString())) {
       ClickHouseClient counted = MigratedDatabase.writerAt(proxy.address(), database.server());
       assertThat(new EventLog(counted, "large").find("d123456", 10)).hasSize(1);
       assertThat(proxy.rowsRead()).isBetween(1L, 50_000L);

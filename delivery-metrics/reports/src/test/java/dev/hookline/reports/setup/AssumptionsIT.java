@@ -12,7 +12,7 @@ import dev.hookline.facts.catalog.Catalog;
 import dev.hookline.facts.catalog.Patterns;
 import dev.hookline.factstore.FactStore;
 import dev.hookline.panels.PeopleVisibility;
-import dev.hookline.reports.panel.KnownNames;
+import dev.hookline.reports.panel.NameLookup;
 import dev.hookline.reports.panel.PanelFilter;
 import dev.hookline.reports.panel.PanelReader;
 import dev.hookline.reports.panel.Panels;
@@ -39,7 +39,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * One organisation has a doubtful word of each kind; see words.sql. The last test corrects them.
+ * Tests the Setup page's assumptions on an organisation that has a doubtful name of each kind (see
+ * words.sql). The last test corrects them.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class AssumptionsIT {
@@ -234,7 +235,7 @@ class AssumptionsIT {
         .allSatisfy(word -> assertThat(word.edits()).isEmpty());
   }
 
-  /** Each of four deployments is followed by an alert. The last alert gets no resolve. */
+  /** Each of four deployments is followed by an alert. The last alert is never resolved. */
   @Test
   void theEditsForAlertsCorrectWhichDeploymentsFailed() throws IOException {
     String inserts =
@@ -260,7 +261,7 @@ class AssumptionsIT {
         .anyMatch(text -> text.contains("the affected service is not known"))
         .anyMatch(text -> text.startsWith("1 alert had the environment “blue”"))
         .anyMatch(text -> text.startsWith("1 alert had the name “DeadMansSwitch”"))
-        .anyMatch(text -> text.startsWith("1 incident from alerts got no resolve"))
+        .anyMatch(text -> text.startsWith("1 incident from alerts got no resolved notification"))
         .anyMatch(text -> text.startsWith("2 notifications"));
 
     ObjectNode edited = YAML.createObjectNode();
@@ -280,7 +281,10 @@ class AssumptionsIT {
         .noneMatch(text -> text.matches(".*(classifies|affected service).*"));
   }
 
-  /** Each account is active for some hours from a UTC hour, on Sunday to Thursday. */
+  /**
+   * Each account is active for the given number of hours from the given UTC hour, on Sunday to
+   * Thursday.
+   */
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -312,7 +316,8 @@ class AssumptionsIT {
   }
 
   /**
-   * Merges the first edit of each word into the catalog as its instruction says, and applies it.
+   * Merges the first suggested edit for each name into the catalog, following its instruction, and
+   * applies the catalog.
    */
   private static void follow(String... names) throws IOException {
     List<Assumption> words = words(read(PeopleVisibility.VISIBLE));
@@ -378,6 +383,6 @@ class AssumptionsIT {
 
   private static PanelFilter filter(String repository) {
     Map<String, String> values = Map.of("org", "acme", "repo", repository);
-    return PanelFilter.parse(values, new KnownNames(database.analyst()), NOW);
+    return PanelFilter.parse(values, new NameLookup(database.analyst()), NOW);
   }
 }

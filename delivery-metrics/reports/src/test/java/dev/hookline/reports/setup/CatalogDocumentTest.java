@@ -77,7 +77,7 @@ class CatalogDocumentTest {
       names.add("a" + Character.toString(c) + " b");
       names.add("a" + Character.toString(c));
     }
-    String list = names.stream().map(YamlText::of).collect(Collectors.joining(", ", "[", "]"));
+    String list = names.stream().map(InlineYaml::of).collect(Collectors.joining(", ", "[", "]"));
 
     assertThat(read("organisation: acme\nteams: {a: " + list + "}").catalog().teams().get("a"))
         .isEqualTo(names);

@@ -31,7 +31,10 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Each organisation of guesses.sql has one kind of guess, which Setup's lines then correct. */
+/**
+ * Tests the assumptions about guesses. Each organisation in guesses.sql has one kind of guess,
+ * which the suggested edits then correct.
+ */
 class GuessAssumptionsIT {
   @RegisterExtension
   static final ServersExtension SERVERS = ServersExtension.with(ServerType.CLICKHOUSE);
@@ -114,7 +117,8 @@ class GuessAssumptionsIT {
     String deployments = "SELECT count() FROM v_deployments WHERE org = {org:String} AND counted";
     assertThat(value("flux", deployments)).isEqualTo("8");
     assertThat(warnings("flux", "dora"))
-        .contains("The commits of 8 deployments seem to be those of manifests, not of the code.")
+        .contains(
+            "The commits of 8 deployments seem to belong to a repository of manifests, not to that of the code.")
         .noneMatch(text -> text.contains("token"));
 
     follow("flux", "repositories", "If larkfield/fleet has its manifests");
@@ -139,7 +143,8 @@ class GuessAssumptionsIT {
   @Test
   void aReportedCommitOfAnotherRepositoryIsOfManifests() {
     assertThat(warnings("namesake", "dora"))
-        .contains("The commits of 1 deployment seem to be those of manifests, not of the code.")
+        .contains(
+            "The commits of 1 deployment seem to belong to a repository of manifests, not to that of the code.")
         .noneMatch(text -> text.contains("token"));
     assertThat(guesses("namesake").readRepositories().words().get(0).edits())
         .singleElement()
@@ -151,8 +156,8 @@ class GuessAssumptionsIT {
   void theLimitsOfFluxAreShown() {
     assertThat(warnings("helm", "dora"))
         .containsExactly(
-            "No commit is known for 2 deployments, so rollbacks are missed and each cluster counts.",
-            "Flux's first event of a service counts, so 1 deployment may be older than shown.");
+            "No commit is known for 2 deployments, so rollbacks are missed and each cluster counts as a separate deployment.",
+            "The first event that Flux sends for a service counts as a deployment, so 1 deployment may be older than shown.");
   }
 
   @Test
@@ -192,7 +197,10 @@ class GuessAssumptionsIT {
         .isEqualTo("core");
   }
 
-  /** Merges the edit with this effect of each word of a list into the catalog, and applies it. */
+  /**
+   * Merges the edit with the given effect for each name in a list into the catalog, and applies the
+   * catalog.
+   */
   private static void follow(String org, String list, String effect) throws IOException {
     ObjectNode catalog =
         (ObjectNode) YAML.readTree(StoredCatalog.document(database.analyst(), org));
@@ -222,7 +230,7 @@ class GuessAssumptionsIT {
         .toList();
   }
 
-  /** Reads one list at a time, which is faster than all of Setup. */
+  /** Returns a reader for single lists, which is faster than reading the whole Setup page. */
   private static GuessAssumptions guesses(String org) {
     CatalogDocument empty = CatalogDocument.read(org, "{}");
     AssumptionSource source =

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.panels.PeopleVisibility;
 import dev.hookline.reports.panel.ExplanationResult;
-import dev.hookline.reports.panel.KnownNames;
+import dev.hookline.reports.panel.NameLookup;
 import dev.hookline.reports.panel.PanelFilter;
 import dev.hookline.reports.panel.PanelReader;
 import dev.hookline.reports.panel.Panels;
@@ -30,7 +30,10 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Two services ship a change. The report of cart names its commit, and that of web does not. */
+/**
+ * Tests guessed links with a change that two services ship. The deployment of cart reports its
+ * commit, whereas that of web does not.
+ */
 class GuessedLinksIT {
   @RegisterExtension
   static final ServersExtension SERVERS = ServersExtension.with(ServerType.CLICKHOUSE);
@@ -90,8 +93,8 @@ class GuessedLinksIT {
             .change(merged.key())
             .orElseThrow();
 
-    assertThat(merged.guess()).isEqualTo(Guesses.ASSUMED_MERGE);
-    assertThat(page.answer()).contains(Guesses.ASSUMED_MERGE);
+    assertThat(merged.guess()).isEqualTo(GuessExplanations.ASSUMED_MERGE);
+    assertThat(page.answer()).contains(GuessExplanations.ASSUMED_MERGE);
   }
 
   @Test
@@ -145,7 +148,7 @@ class GuessedLinksIT {
 
   private static PanelFilter filterFor(String service) {
     return PanelFilter.parse(
-        Map.of("org", "acme", "service", service), new KnownNames(analyst), now);
+        Map.of("org", "acme", "service", service), new NameLookup(analyst), now);
   }
 
   private static ExplanationResult explainLeadTime(String service) {

@@ -9,7 +9,7 @@ import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.facts.catalog.Catalog;
 import dev.hookline.panels.PeopleVisibility;
 import dev.hookline.reports.correction.CorrectionCheck;
-import dev.hookline.reports.panel.KnownNames;
+import dev.hookline.reports.panel.NameLookup;
 import dev.hookline.reports.panel.PanelFilter;
 import dev.hookline.reports.panel.PanelReader;
 import dev.hookline.reports.panel.Panels;
@@ -38,7 +38,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The pages of a change, a deployment and an incident as data, on {@link TraceHistory}. */
+/**
+ * Tests the content of the pages of changes, deployments and incidents, using {@link TraceHistory}.
+ */
 class TraceReaderIT {
   @RegisterExtension
   static final ServersExtension SERVERS = ServersExtension.with(ServerType.CLICKHOUSE);
@@ -65,7 +67,10 @@ class TraceReaderIT {
             .toList();
   }
 
-  /** The commit b has an incident, which is resolved only after the return to the commit a. */
+  /**
+   * Returns deployments in which commit b causes an incident that is resolved only after the
+   * rollback to commit a.
+   */
   private static Stream<Webhook> rollback() {
     String fields = "'repository': 'acme/shop', 'commit': '%s', 'at': '2026-03-02T%s:00Z'";
     return Stream.of(
@@ -208,7 +213,7 @@ class TraceReaderIT {
         .as("only the line in which the user fills in the cause")
         .containsExactly("No deployment has the id <id>. The page of a deployment shows its id.");
     assertThat(check.problems(catalogs.get(0)).get(0).problem())
-        .startsWith("The metrics do not show it");
+        .startsWith("The metrics do not reflect this correction");
   }
 
   @Test
@@ -254,7 +259,7 @@ class TraceReaderIT {
     List<Double> medians = new ArrayList<>();
     for (String service : List.of("cart", "web")) {
       Map<String, String> parameters = Map.of("org", TraceHistory.ORG, "service", service);
-      PanelFilter filter = PanelFilter.parse(parameters, new KnownNames(analyst), now);
+      PanelFilter filter = PanelFilter.parse(parameters, new NameLookup(analyst), now);
       JsonNode page =
           new PanelReader(analyst, PeopleVisibility.HIDDEN)
               .panel(Panels.all().get("dora"), filter)

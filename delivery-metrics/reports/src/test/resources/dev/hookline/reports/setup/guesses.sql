@@ -8,7 +8,8 @@ INSERT INTO catalogs (org, document, version)
 SELECT *, 1 FROM values(
     ('clone', '{"deployments": [{"by": "tag"}]}'),
     ('teams', '{"teams": {"core": ["github:ada"], "web": ["github:grace"]}}'));
--- Each day of the clone ends with a release. A robot commits 30 s before it, and on five days a person 20 hours before.
+-- Each day of the clone ends with a release. A robot commits 30 s before each release, and on five days a person also
+-- commits 20 hours before it.
 INSERT INTO commits (org, source, repo_id, event_id, position, sha, parents, on_default_branch, branch, is_new, author, subject, pushed_at, authored_at)
 SELECT 'clone', 'git', 1, 'import', n, lower(hex(SHA1(toString(n)))), if(n = 1, [], [lower(hex(SHA1(toString(n - 1))))]), true, 'main', true,
     if(is_robot, 'SDK Tools', 'Ada'), concat('Change ', toString(n)), toDateTime('2026-10-01', 'UTC') + day * 86400 - if(is_robot, 30, 72000) AS at, at

@@ -25,12 +25,8 @@ class MetricsUpgradeIT {
       assertThat(created).containsKeys("fact_changes", "v_dora", "schema_migrations_metrics");
 
       released.migrate(ReleasedDatabase.NAME, PIPELINE);
-      Schema metrics = MetricsSchemaIT.metrics();
-      // The pipeline's tests kill the replacement of views.
-      Schema tables = new Schema(metrics.name(), metrics.migrations(), List.of());
-      assertThat(released.migrateWithKills(List.of(Schema.pipeline(), tables))).isGreaterThan(20);
       released.migrate(ReleasedDatabase.NAME, Schema.all());
-      assertThat(released.definitions(ReleasedDatabase.NAME)).as("0.4.0").isEqualTo(created);
+      assertThat(released.definitions(ReleasedDatabase.NAME)).as("upgraded").isEqualTo(created);
       assertThat(released.client().text("SELECT id FROM v_pull_requests", "TSV")).isNotEmpty();
 
       released.migrate("extended", PIPELINE);

@@ -8,8 +8,8 @@ import dev.hookline.importer.ImportPlan;
 import dev.hookline.importer.Importer;
 import dev.hookline.importer.github.GitHubImport;
 import dev.hookline.importer.gitlab.GitLabImport;
+import dev.hookline.reconciler.AcceptedEventsWait;
 import dev.hookline.reconciler.GitLabReconciler;
-import dev.hookline.reconciler.JobWait;
 import dev.hookline.reconciler.api.ApiConfig;
 import dev.hookline.reconciler.api.GitHubApi;
 import dev.hookline.reconciler.api.GitLabApi;
@@ -26,8 +26,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Imports a connected GitHub or GitLab: everything at first, then what has changed. An import is
- * due after the interval, and a full one after each {@code hookline connect}.
+ * Periodically imports the history of a GitHub or GitLab connection. The first import after each
+ * {@code hookline connect} reads everything, and later ones only what has changed.
  */
 final class ImportTask implements PeriodicTask {
 
@@ -35,12 +35,16 @@ final class ImportTask implements PeriodicTask {
 
   private static final Logger LOG = LoggerFactory.getLogger(ImportTask.class);
 
-  /** With webhooks, an import only fills what reconcile cannot. */
+  /**
+   * The import interval for a connection with webhooks. It is long, because the import then only
+   * has to fill the gaps that reconciling cannot.
+   */
   private static final Duration INTERVAL_WITH_WEBHOOKS = Duration.ofDays(1);
 
   /**
-   * Replaces the provider's days of redelivery if the connection has no webhook. Otherwise one
-   * delivery of the past, such as a ping, would leave the last days to a reconcile that never runs.
+   * The redelivery window for a connection without webhooks, used instead of the provider's window
+   * of several days. Otherwise a single past delivery, such as a ping, would make the import skip
+   * those days and wait for webhooks that never come.
    */
   private static final Duration WINDOW_WITHOUT_WEBHOOKS = Duration.ofMinutes(10);
 
@@ -48,7 +52,7 @@ final class ImportTask implements PeriodicTask {
   private final ConnectionStore journals;
   private final Importer importer;
   private final Function<GitLabApi, GitLabReconciler> reconcilers;
-  private final JobWait job;
+  private final AcceptedEventsWait job;
   private final Duration interval;
   private final Clock clock;
 
@@ -57,7 +61,7 @@ final class ImportTask implements PeriodicTask {
       ConnectionStore journals,
       Importer importer,
       Function<GitLabApi, GitLabReconciler> reconcilers,
-      JobWait job,
+      AcceptedEventsWait job,
       Duration interval,
       Clock clock) {
     this.connection = connection;
@@ -108,7 +112,10 @@ final class ImportTask implements PeriodicTask {
     return needsFullImport(checkpoint, now) || !now.isBefore(checkpoint.startedAt().plus(pause));
   }
 
-  /** A checkpoint in the future comes from a wrong clock, and could hide a later connect. */
+  /**
+   * Returns whether {@code hookline connect} has run since the last import. A checkpoint in the
+   * future also counts, because it comes from a wrong clock and could hide a later connect.
+   */
   private boolean needsFullImport(ImportCheckpoint checkpoint, Instant now) {
     return connection.connectedAt().isAfter(checkpoint.startedAt())
         || checkpoint.startedAt().isAfter(now);

@@ -11,9 +11,9 @@ import dev.hookline.importer.Importer;
 import dev.hookline.importer.gitea.CommitFetcher;
 import dev.hookline.importer.gitea.GiteaApi;
 import dev.hookline.importer.github.ParentFetcher;
+import dev.hookline.reconciler.AcceptedEventsWait;
 import dev.hookline.reconciler.GatewaySender;
 import dev.hookline.reconciler.GitLabReconciler;
-import dev.hookline.reconciler.JobWait;
 import dev.hookline.reconciler.api.ApiConfig;
 import dev.hookline.reconciler.api.GitHubApi;
 import dev.hookline.worker.ApiConnection;
@@ -25,6 +25,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -47,15 +48,18 @@ public final class MetricsWorkerPlugin implements WorkerPlugin {
   private static final Logger LOG = LoggerFactory.getLogger(MetricsWorkerPlugin.class);
   private static final Duration PROGRESS_LOG_INTERVAL = Duration.ofSeconds(10);
 
-  /** Without work, this task sends no query. */
+  /** The poll interval for large scopes. It can be short, because an idle poll sends no query. */
   private static final Duration LARGE_FACTS_INTERVAL = Duration.ofMillis(200);
 
-  /** With about 50 requests in a round, the task uses an eighth of a token's 5,000 an hour. */
+  /**
+   * The interval of {@link ParentFetcher}. At about 50 requests per round, it uses an eighth of a
+   * GitHub token's 5,000 requests per hour.
+   */
   private static final Duration PARENTS_INTERVAL = Duration.ofMinutes(5);
 
   private static final Duration COMMITS_INTERVAL = Duration.ofSeconds(30);
 
-  /** Empty without the writer's password. */
+  /** The fact store; empty if the writer's password is not configured. */
   private Optional<FactStore> facts = Optional.empty();
 
   @Override
@@ -75,7 +79,8 @@ public final class MetricsWorkerPlugin implements WorkerPlugin {
   }
 
   @Override
-  public List<ScheduledTask> tasksOf(ApiConnection connection, WorkerConfig config, JobWait job) {
+  public List<ScheduledTask> tasksOf(
+      ApiConnection connection, WorkerConfig config, AcceptedEventsWait job) {
     String org = connection.key().org();
     Secret secret = connection.secret();
     if (connection.api() instanceof ApiConfig.Gitea gitea) {
@@ -101,13 +106,13 @@ public final class MetricsWorkerPlugin implements WorkerPlugin {
   }
 
   @Override
-  public String metrics() {
-    return facts
-        .map(store -> "hookline_worker_failed_scopes " + store.failedScopes() + "\n")
-        .orElse("");
+  public Map<String, Number> gauges() {
+    return facts.isEmpty() ? Map.of() : Map.of("failed.scopes", facts.get().failedScopes());
   }
 
-  /** Updates the large scopes, and warns if the daily check of the facts has found a fault. */
+  /**
+   * Returns the task that updates the large scopes, and warns if the daily check found stale facts.
+   */
   private static PeriodicTask largeFactsTask(FactStore facts) {
     String fault = "fault: the daily check corrected stale facts of %s in %s; please report it";
     return new ReportingTask(
@@ -118,7 +123,9 @@ public final class MetricsWorkerPlugin implements WorkerPlugin {
                 .toList());
   }
 
-  /** Fetches the commits where a link rests on a guess. */
+  /**
+   * Returns the task that fetches the ancestors of deployed commits whose content is only guessed.
+   */
   private static PeriodicTask parentsTask(
       WorkerConfig config, String org, ApiConfig.GitHub github, Secret secret) {
     GitHubApi api = new GitHubApi(github, org, Sleeper.SYSTEM, LOG::info);
@@ -127,7 +134,7 @@ public final class MetricsWorkerPlugin implements WorkerPlugin {
     return new ReportingTask(fetcher::run, fetcher::problems);
   }
 
-  /** Fetches the commits that Gitea's pushes leave out. */
+  /** Returns the task that fetches the commits that Gitea's push webhooks omit. */
   private static PeriodicTask commitsTask(
       WorkerConfig config, String org, ApiConfig.Gitea gitea, Secret secret) {
     GiteaApi api = new GiteaApi(gitea, Sleeper.SYSTEM, LOG::info);
@@ -137,7 +144,7 @@ public final class MetricsWorkerPlugin implements WorkerPlugin {
   }
 
   private static PeriodicTask importTask(
-      ApiConnection connection, WorkerConfig config, JobWait job) {
+      ApiConnection connection, WorkerConfig config, AcceptedEventsWait job) {
     ConnectionStore journals =
         new ConnectionStore(config.imports().journals().or(config::connections).orElseThrow());
     Path journal = journals.file(connection.key(), "journal");
@@ -155,7 +162,10 @@ public final class MetricsWorkerPlugin implements WorkerPlugin {
         Clock.systemUTC());
   }
 
-  /** An import reports each event that it sends, which is too much for the log. */
+  /**
+   * Returns a logger that drops all but one line every 10 seconds, because an import reports each
+   * event that it sends.
+   */
   private static Consumer<String> progressLog() {
     AtomicLong nextNanos = new AtomicLong(System.nanoTime());
     return line -> {

@@ -5,12 +5,17 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * A task that reports the first of its problems as its warning.
- *
- * @param round does one round of work
- * @param problems returns a message for each problem that an operator should know about
+ * A periodic task that runs an action, and reports the first of its current problems as a warning.
  */
-record ReportingTask(Runnable round, Supplier<List<String>> problems) implements PeriodicTask {
+final class ReportingTask implements PeriodicTask {
+  private final Runnable round;
+  private final Supplier<List<String>> problems;
+
+  ReportingTask(Runnable round, Supplier<List<String>> problems) {
+    this.round = round;
+    this.problems = problems;
+  }
+
   @Override
   public void runOnce() {
     round.run();

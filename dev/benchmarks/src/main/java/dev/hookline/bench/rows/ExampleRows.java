@@ -2,12 +2,13 @@ package dev.hookline.bench.rows;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.hookline.cli.send.EventFactory;
+import dev.hookline.cli.send.GitHubExample;
 import dev.hookline.contract.EventIdentity;
 import dev.hookline.contract.WebhookRecord;
 import dev.hookline.provider.EventTimeSource;
 import dev.hookline.provider.NormalizedEvent;
-import dev.hookline.simulator.traffic.EventFactory;
-import dev.hookline.simulator.traffic.GitHubExample;
+import dev.hookline.simulator.traffic.GitHubExampleReader;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -15,21 +16,24 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * Rows of {@code normalized_events}, made from GitHub's published example bodies. Each row is a new
- * event, and depends on its number alone.
+ * Generates rows of {@code normalized_events} from GitHub's public example payloads. Each row is a
+ * distinct event, and is determined by its number alone.
  *
- * <p>All rows are in one month, 1 ms apart. So as in production nearly all belong to one partition.
- * Those without a time in the payload belong to the partition of 1970.
+ * <p>The rows are 1 ms apart within one month, so nearly all of them fall into one partition, as in
+ * production. Rows whose payload has no time fall into the partition of 1970.
  */
 public final class ExampleRows {
 
-  /** Rows that fit into the month. */
+  /** The maximum number of rows, which keeps all of them within the month. */
   public static final long MAX_ROWS = 1_000_000_000;
 
   private static final Instant FIRST = Instant.parse("2026-03-01T00:00:00Z");
   private static final Duration DELAY = Duration.ofSeconds(1);
 
-  /** SplitMix64's constant. It is odd, so different numbers stay different. */
+  /**
+   * SplitMix64's constant, which scatters row numbers into ids. It is odd, so the multiplication
+   * never maps two numbers to the same id.
+   */
   private static final long SPREAD = 0x9E3779B97F4A7C15L;
 
   private final NormalizedEvent[] examples;
@@ -42,7 +46,7 @@ public final class ExampleRows {
   public static ExampleRows load() {
     EventIdentity identity = new EventIdentity("acme", "github", "example");
     List<NormalizedEvent> events = new ArrayList<>();
-    for (GitHubExample example : GitHubExample.all()) {
+    for (GitHubExample example : GitHubExampleReader.readAll()) {
       byte[] body = example.json().getBytes(UTF_8);
       WebhookRecord record = EventFactory.record(identity, example.eventType(), body, FIRST);
       events.add(EventFactory.normalize(record, 0).orElseThrow());
@@ -50,12 +54,12 @@ public final class ExampleRows {
     return new ExampleRows(events);
   }
 
-  /** Returns the number of different bodies. They repeat in this order. */
+  /** Returns the number of distinct bodies, which the rows cycle through. */
   public int examples() {
     return examples.length;
   }
 
-  /** Returns the row with a number below {@link #MAX_ROWS}. */
+  /** Returns the row with this number, which must be below {@link #MAX_ROWS}. */
   public NormalizedEvent row(long number) {
     NormalizedEvent example = examples[(int) (number % examples.length)];
     String id = new UUID(number * SPREAD, number).toString();

@@ -38,18 +38,15 @@ public record Releases(Path root) {
   }
 
   /**
-   * Finds released migrations that were changed or removed, and new ones that precede them.
+   * Checks that no released migration was changed or removed, and that every new migration has a
+   * higher number than the released ones.
    *
-   * @param directory of the migrations, relative to the root
-   * @param exempt the versions of releases that had other files, which a baseline has replaced
-   * @return one message for each, with the fix
+   * @param directory the directory of the migrations, relative to the root
+   * @return a message for each error, which says how to fix it
    */
-  public List<String> validateMigrations(String directory, String... exempt) throws IOException {
+  public List<String> validateMigrations(String directory) throws IOException {
     List<String> errors = new ArrayList<>();
     for (Path release : directories()) {
-      if (List.of(exempt).contains(release.getFileName().toString())) {
-        continue;
-      }
       NavigableMap<String, String> released = checksums(release, directory);
       String last = released.lastKey();
       String fix = "put the change into a new migration, with a higher number than " + last;
@@ -78,7 +75,10 @@ public record Releases(Path root) {
     return errors;
   }
 
-  /** Reads the output of {@code sha256sum}, by file name. */
+  /**
+   * Reads a release's {@code migrations.sha256}, and returns the checksums of one directory's
+   * migrations by file name.
+   */
   private static NavigableMap<String, String> checksums(Path release, String directory)
       throws IOException {
     NavigableMap<String, String> checksums = new TreeMap<>();

@@ -3,6 +3,7 @@ package dev.hookline.testsupport.proxy;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.util.Objects.requireNonNullElse;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
@@ -13,17 +14,23 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
-/** Forwards requests to ClickHouse. It can pause its client, and show it a wrong clock. */
+/**
+ * An HTTP proxy in front of ClickHouse, with which a test can count the rows that queries read,
+ * delay or drop requests, and simulate a wrong server clock.
+ */
 public final class ClickHouseProxy implements AutoCloseable {
 
   private static final Pattern NOW = Pattern.compile("\\bnow(64)?\\(\\d?\\)");
-
-  private final HttpClient client =
+  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final HttpClient CLIENT =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+
   private final HttpServer server;
+  private final AtomicLong rowsRead = new AtomicLong();
   private volatile Duration clockOffset = Duration.ZERO;
   private volatile Consumer<String> beforeRequest = body -> {};
 
@@ -39,31 +46,43 @@ public final class ClickHouseProxy implements AutoCloseable {
     clockOffset = offset;
   }
 
-  /** Holds each request until the action has seen its body. If that throws, the request is lost. */
+  /**
+   * Sets an action that is called with the body of each request before the request is forwarded. If
+   * the action throws, the proxy drops the request and closes the connection.
+   */
   public void beforeRequest(Consumer<String> action) {
     beforeRequest = action;
   }
 
-  /** Returns the address for the client. */
+  /** Returns the number of rows that ClickHouse has reported as read since the previous call. */
+  public long rowsRead() {
+    return rowsRead.getAndSet(0);
+  }
+
+  /** Returns the URL that a client uses instead of ClickHouse's. */
   public URI address() {
     return URI.create("http://127.0.0.1:" + server.getAddress().getPort());
   }
 
   private void forward(HttpExchange exchange, String clickHouse) throws IOException {
     try (exchange) {
-      // This charset keeps each byte of a binary insert.
+      // ISO 8859-1 maps every byte to a character, so a binary insert passes unchanged.
       String body = new String(exchange.getRequestBody().readAllBytes(), ISO_8859_1);
       beforeRequest.accept(body);
-      String shifted =
-          NOW.matcher(body).replaceAll("addSeconds($0, " + clockOffset.toSeconds() + ")");
+      long offset = clockOffset.toSeconds();
+      if (offset != 0) {
+        body = NOW.matcher(body).replaceAll("addSeconds($0, " + offset + ")");
+      }
       String contentType = exchange.getRequestHeaders().getFirst("Content-Type");
       HttpRequest request =
           HttpRequest.newBuilder(URI.create(clickHouse + exchange.getRequestURI()))
               .header("Authorization", exchange.getRequestHeaders().getFirst("Authorization"))
               .header("Content-Type", requireNonNullElse(contentType, "text/plain"))
-              .POST(HttpRequest.BodyPublishers.ofString(shifted, ISO_8859_1))
+              .POST(HttpRequest.BodyPublishers.ofString(body, ISO_8859_1))
               .build();
-      var response = client.send(request, HttpResponse.BodyHandlers.ofByteArray());
+      var response = CLIENT.send(request, HttpResponse.BodyHandlers.ofByteArray());
+      String summary = response.headers().firstValue("X-ClickHouse-Summary").orElse("{}");
+      rowsRead.addAndGet(JSON.readTree(summary).path("read_rows").asLong());
       exchange.sendResponseHeaders(response.statusCode(), 0);
       exchange.getResponseBody().write(response.body());
     } catch (InterruptedException e) {

@@ -2,7 +2,7 @@ package dev.hookline.maintenance.backup;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.hookline.audit.DetachedParts;
+import dev.hookline.audit.DetachedPartTracker;
 import dev.hookline.audit.LossDetector;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
@@ -30,19 +30,19 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The backups of one database. The folder or bucket is their only record, so they are found after
- * ClickHouse has lost everything. Every method throws {@link HooklineException}, whose message has
- * no credentials. Thread-safe.
+ * Creates, lists and restores the backups of one database. The list is read from the folder or
+ * bucket itself, so backups are found even if ClickHouse has lost all data. Every method throws
+ * {@link HooklineException}, whose message has no credentials. Thread-safe.
  */
 public final class BackupService {
 
-  /** Stands for the name of the newest backup. */
+  /** The name by which a user selects the newest backup. */
   public static final String LATEST = "latest";
 
-  /** The table with the names of the backups whose rows the database has. */
+  /** The table that lists the backups that were made from this database or restored into it. */
   static final String STARTED = "started_backups";
 
-  /** A database of 0.5.0, which is backed up before its upgrade, lacks this table. */
+  /** The table of backups during which no data was missing. A database of 0.5.0 lacks it. */
   private static final String INTACT = "intact_backups";
 
   private static final Pattern MARKER =
@@ -67,7 +67,7 @@ public final class BackupService {
     this.keep = config.keep();
   }
 
-  /** Returns the folder or the URL. */
+  /** Returns the folder or S3 URL in which the backups are kept. */
   public String location() {
     return location.root();
   }
@@ -114,11 +114,11 @@ public final class BackupService {
   /**
    * Backs up all tables, while inserts continue. Fails if another backup is running.
    *
-   * <p>A full backup checks the tables first. If a part is damaged, the backup continues the newest
-   * chain instead, and has a {@link #warning}. Without a chain to continue, it fails.
+   * <p>The tables are checked before a full backup. If a part is damaged, an incremental backup
+   * with a {@link #warning} is made instead, or the call fails if that is not possible.
    *
-   * @param full whether to make a full backup in any case. Otherwise it fails if the database lacks
-   *     the newest backup, because the new backup would hide the newest.
+   * @param full whether to force a full backup. If false, the call fails unless the database has
+   *     the data of the newest backup, which the new backup would supersede.
    */
   public Backup create(boolean full) {
     String id =
@@ -139,21 +139,24 @@ public final class BackupService {
     if (newest.isPresent() && isYoungerThan(newest.get(), interval)) {
       return Optional.empty();
     }
-    // On a new machine, a backup of no events would hide the backups that are copied there later.
+    // Skips an empty database: its backup would be newer than backups that are copied here later.
     if (newest.isEmpty()
         && writer.strings(Sql.of("SELECT org FROM normalized_events LIMIT 1")).isEmpty()) {
       return Optional.empty();
     }
     Backup backup = create(id.get(), newest);
     lastScheduledNanos = OptionalLong.of(System.nanoTime());
-    // Without the mark, the last good chain stays even after the damaged part has been removed.
+    // A backup with a warning is not marked, so its chain is kept even after the damage is gone.
     if (warning(backup).isEmpty()) {
       new ChainFolder(Path.of(location())).markScheduled(backup);
     }
     return Optional.of(backup);
   }
 
-  /** A name in the future comes from a wrong clock, so only this process's own backups count. */
+  /**
+   * Returns whether the newest backup is younger than the interval. If its time is in the future, a
+   * clock was wrong, so the last scheduled backup of this process is used instead.
+   */
   private boolean isYoungerThan(Backup newest, Duration interval) {
     Instant now = now();
     if (newest.time().isAfter(now)) {
@@ -176,13 +179,12 @@ public final class BackupService {
   }
 
   /**
-   * Removes the chains before the newest {@code keep} complete chains, and returns their names.
-   * Does nothing if the backups are not in a folder on this machine, after a failed check, or if
-   * data is missing or was missing during the new backup.
+   * Removes all but the newest {@code keep} chains, and returns the removed names. A chain is a
+   * full backup with its incremental backups. Does nothing if the backups are not in a local
+   * folder, if the new backup has a {@link #warning}, or if data is or was missing.
    *
-   * <p>A chain with a backup that the database lacks may be the only copy of lost data. Such a
-   * chain is neither counted nor removed. Neither is a chain with a backup that {@link
-   * #createIfDue} has not marked as its own.
+   * <p>A chain is neither counted nor removed if one of its backups was not made by {@link
+   * #createIfDue}, or is unknown to the database and so may be the only copy of lost data.
    *
    * @param created the backup that was just made, which has the rows of all removed chains
    */
@@ -231,7 +233,7 @@ public final class BackupService {
     }
     String name = nextName();
     Backup backup = chooseChain(name, newest, tables);
-    // A repair during the backup comes too late for it, so the check runs before and after.
+    // Checks before and after, because data that is repaired meanwhile may miss the backup.
     boolean wasIntact = tables.contains(MergeTreeTable.quote(INTACT)) && missingData().isEmpty();
     writer.insert(STARTED, "TSV", name.getBytes(UTF_8));
     String sql =
@@ -273,8 +275,8 @@ public final class BackupService {
   }
 
   /**
-   * Returns a name after all others, even if the clock was set back, because the names order the
-   * backups. The random step keeps two workers from choosing the same folder.
+   * Returns a name that sorts after all existing names, even if the clock was set back. The random
+   * increment keeps two workers from choosing the same folder.
    */
   private String nextName() {
     Instant now = now();
@@ -286,7 +288,10 @@ public final class BackupService {
             .orElse(now));
   }
 
-  /** An incremental backup refers to its base's copy of a part, even if the part is damaged now. */
+  /**
+   * Chooses between a full and an incremental backup. If a part is damaged, it stays incremental,
+   * because that refers to the full backup's good copy of the part.
+   */
   private Backup chooseChain(String name, Optional<Backup> newest, List<String> tables) {
     Optional<Backup> incremental = newest.map(backup -> new Backup(name, backup.base()));
     if (incremental.isPresent() && !isFullDue(incremental.get())) {
@@ -301,7 +306,7 @@ public final class BackupService {
 
   private record CheckedPart(String partPath, boolean isPassed, String message) {}
 
-  /** Describes the first damaged part of a table. BACKUP itself verifies no checksum. */
+  /** Describes a table's first damaged part, if any. BACKUP itself verifies no checksums. */
   private Optional<String> check(String table) {
     Sql check = Sql.of("CHECK TABLE " + table + " SETTINGS check_query_single_value_result = 0");
     try {
@@ -336,7 +341,7 @@ public final class BackupService {
   }
 
   /**
-   * Adds the rows that the database lacks from a backup. It removes no row, and fires no
+   * Restores the rows of a backup that the database lacks. It removes no row, and fires no
    * materialized view. If it is interrupted, call it again.
    *
    * <p>Migrate the database first. Afterwards, compute the hourly tables and the objects again: a
@@ -347,7 +352,7 @@ public final class BackupService {
   public RestoreResult restore(Backup backup, Consumer<String> progress) {
     RestoreResult result = new Restore(writer, location, backup).run(progress);
     if (isIntact(backup)) {
-      new DetachedParts(writer).resolve(DetachedParts.TABLES);
+      new DetachedPartTracker(writer).resolve(DetachedPartTracker.TABLES);
     }
     return result;
   }

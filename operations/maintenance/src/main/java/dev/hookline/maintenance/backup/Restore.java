@@ -25,15 +25,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * One restore. Each table is restored into a staging table. The rows that the live table lacks are
- * then copied from there.
+ * Restores one backup. Each table is first restored into a staging table, from which the rows that
+ * the live table lacks are copied.
  */
 final class Restore {
 
   private static final String COMMAND = "restore";
   private static final Pattern VERSION_COLUMN = Pattern.compile("ReplacingMergeTree\\((\\w+)");
 
-  /** Small blocks bound the memory, because a row may have a payload of 1 MiB. */
+  /** The settings of each INSERT. Small blocks bound the memory, as a payload may have 1 MiB. */
   private static final String INSERT_SETTINGS =
       """
       SETTINGS max_threads = 1, max_block_size = 1024, min_insert_block_size_bytes = 67108864,
@@ -80,7 +80,7 @@ final class Restore {
       stage(source);
       if (target == null) {
         added += count(staged);
-        // A merge writes each part again, and syncs it.
+        // The forced merge rewrites each part and syncs it to disk, which RESTORE does not do.
         execute("OPTIMIZE TABLE %s FINAL SETTINGS optimize_throw_if_noop = 1".formatted(staged));
         execute(
             "ALTER TABLE %s RESET SETTING max_suspicious_broken_parts, max_suspicious_broken_parts_bytes"
@@ -115,7 +115,8 @@ final class Restore {
   }
 
   /**
-   * Lists the backup's tables. The migration logs come first. The last table completes the restore.
+   * Lists the backup's tables. The migration logs come first, and {@code started_backups} comes
+   * last, because its rows record that the database has the backup's data.
    */
   private List<Source> sources() {
     String sql =
@@ -150,7 +151,7 @@ final class Restore {
         stage(source);
         if (source.table().equals(Schema.LOG) && Schema.isTooOld(versions(staged))) {
           throw HooklineException.error(
-              "the backup %s is older than 0.4.0; restore it with %s, and upgrade from there: see docs/operate/upgrade.md"
+              "the backup %s is too old for this release; restore it with %s, and upgrade from there: see docs/operate/upgrade.md"
                   .formatted(backup.name(), Schema.OLDEST_RELEASE));
         }
         if (live.contains(source.table())) {
@@ -185,8 +186,9 @@ final class Restore {
   }
 
   /**
-   * Copies one partition at a time. Columns that the backup lacks get their defaults. A row of the
-   * same key and version stays as it is in the live table, where it may have been erased.
+   * Copies the staged rows that the live table lacks, one partition at a time, and returns their
+   * number. Columns that the backup lacks get their defaults. A live row with the same key and
+   * version is kept, because an erasure may have changed it.
    */
   private long addMissingRows(MergeTreeTable target) {
     MergeTreeTable source = Objects.requireNonNull(MergeTreeTable.all(writer).get(staged));
@@ -203,7 +205,7 @@ final class Restore {
             INSERT INTO ${missing} (${columns}) SELECT ${values} FROM ${staged} FINAL WHERE _partition_id = {partition:String}
                 AND ${key_and_version} NOT IN (SELECT ${key_and_version} FROM ${live} WHERE _partition_id = {partition:String}) ${settings}"""
             : "INSERT INTO ${missing} (${columns}) SELECT ${values} FROM ${staged} WHERE _partition_id = {partition:String} ${settings}";
-    // The backup's key, because a migration may have added a column to the live key.
+    // Rows are compared by the backup's key, because a migration may have extended the live key.
     Sql copy =
         Sql.of(statement)
             .with("missing", missing)
@@ -227,7 +229,7 @@ final class Restore {
   /** Returns an SQL expression that is equal for rows of the same key and version. */
   private static String keyAndVersion(MergeTreeTable table) {
     Matcher version = VERSION_COLUMN.matcher(Replicas.localEngine(table.engine()));
-    // As text, because the hash of a NULL is NULL.
+    // The values are converted to text, because the hash of a NULL is NULL.
     return "sipHash128(toString(tuple(%s, %s)))"
         .formatted(
             table.sortingKey().isEmpty() ? "0" : table.sortingKey(),
@@ -236,14 +238,16 @@ final class Restore {
 
   private void publish(MergeTreeTable target) {
     if (target.feedsViews()) {
-      // An INSERT would fire the views, whose target tables are in the backup too.
+      // Attaches the parts, because an INSERT would fire the materialized views, whose target
+      // tables are restored from the backup too.
       Sql attach =
           Sql.of(
               "ALTER TABLE %s ATTACH PARTITION ID {partition:String} FROM %s SETTINGS alter_sync = 2"
                   .formatted(target.quoted(), missing));
       partitions(missing).forEach(partition -> writer.execute(attach.bind("partition", partition)));
     } else {
-      // Attached rows would keep their _block_number, by which the worker finds new rows.
+      // Inserts the rows, because attached rows would keep their old _block_number, by which the
+      // worker finds new rows.
       execute(
           "INSERT INTO %s SELECT * FROM %s %s"
               .formatted(target.quoted(), missing, INSERT_SETTINGS));

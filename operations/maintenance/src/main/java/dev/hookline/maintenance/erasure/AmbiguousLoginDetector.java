@@ -16,12 +16,12 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Decides whether a login is also an ordinary word, such as {@code main} or {@code kafka}. No list
- * has all words, so it also looks at how other people of this installation use the login.
+ * Decides whether a login is also an ordinary word, such as {@code main} or {@code kafka}. Because
+ * no word list is complete, it also looks at how other people of this installation use the login.
  */
 final class AmbiguousLoginDetector {
 
-  /** Selects the words that have a meaning in this installation. */
+  /** Selects the terms that this installation uses, such as names of repositories and labels. */
   private static final String VOCABULARY =
       """
       SELECT DISTINCT arrayJoin([toString(org), toString(event_type), toString(action)]) FROM normalized_events
@@ -34,8 +34,8 @@ final class AmbiguousLoginDetector {
       UNION ALL SELECT DISTINCT arrayJoin(arrayConcat(labels, components, [toString(type), toString(priority), status, resolution])) FROM issues""";
 
   /**
-   * Selects the paths, branches and titles of other people that contain the login. The private
-   * strings are the login, and then all strings of the person.
+   * Selects the paths, branches and titles of other people that contain the login. The {@code
+   * private} external table holds the login, followed by all strings of the person.
    */
   private static final String USES_BY_OTHERS =
       """
@@ -62,9 +62,9 @@ final class AmbiguousLoginDetector {
   private final Set<String> words = new HashSet<>();
 
   /**
-   * Reads the vocabulary.
+   * Loads the built-in word list, and the terms that this installation uses.
    *
-   * @param person all normalized strings of the person
+   * @param person the person's logins, names and addresses, normalized
    */
   AmbiguousLoginDetector(ClickHouseClient clickHouse, PayloadSearch payloads, Set<String> person) {
     this.payloads = payloads;
@@ -85,16 +85,20 @@ final class AmbiguousLoginDetector {
   }
 
   /** Returns whether a normalized login can also mean something other than the person. */
-  boolean contains(String login) {
+  boolean isAmbiguous(String login) {
     return words.contains(login)
         || login.matches("\\p{ASCII}{1,2}|\\d+")
         || (login.matches("[a-z0-9-]+") && (isUsedByOthers(login) || isUsedInPayloads(login)));
   }
 
-  /** Returns whether other people wrote the login where nothing marks it as a person. */
+  /**
+   * Returns whether other people used the login as a plain word in a path, branch or title, rather
+   * than as a reference to the person, such as a mention.
+   */
   private boolean isUsedByOthers(String login) {
     Scrubber asWord = Scrubber.forPreview(List.of(new Term(login, true, "")));
-    // "Upgrade Kafka Streams" must count, so the scrubbers get lower case.
+    // The scrubbers get lower-case text, because they would take the "Kafka Streams" in "Upgrade
+    // Kafka Streams" for somebody's full name and skip it.
     Scrubber everywhere = Scrubber.forPreview(List.of(new Term(login, false, "")));
     boolean titlesMeanThePerson = isDerivedFromName(login);
     List<String> uses = new ArrayList<>();
@@ -122,7 +126,10 @@ final class AmbiguousLoginDetector {
     return meanings.isFound();
   }
 
-  /** Returns true for barbara or bliskov of Barbara Liskov, but false for kafka of Franz Kafka. */
+  /**
+   * Returns whether the login is the person's first name or extends their surname. For example,
+   * that is true of barbara and bliskov for Barbara Liskov, but not of kafka for Franz Kafka.
+   */
   private boolean isDerivedFromName(String login) {
     for (String name : person) {
       String[] parts = name.split(" ", -1);

@@ -2,7 +2,7 @@ package dev.hookline.maintenance.erasure;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.hookline.audit.DetachedParts;
+import dev.hookline.audit.DetachedPartTracker;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
@@ -28,9 +28,10 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * Records erasures, and applies them to all tables and the outbox. Such a pass is a sweep. A sweep
- * can be repeated, killed, or run concurrently with another sweep. Without erasures it costs one
- * small query. Not thread-safe.
+ * Erases personal data: it records the strings to erase, and replaces them by placeholders in all
+ * tables and the outbox. One such pass over the data is called a sweep. A sweep can safely be
+ * repeated, killed, or run concurrently with another sweep. If nothing was ever erased, it costs
+ * one small query. Not thread-safe.
  *
  * <p>Sweeps return the number of changed rows by table. Every method throws {@link
  * HooklineException} if a server fails, or if there are erasures and their key is missing.
@@ -42,8 +43,10 @@ public final class ErasureService implements AutoCloseable {
    *
    * @param rows the number of rows that would change, by table
    * @param remainders the strings that would still contain the name
-   * @param discoveredPayloads how many payloads would be removed although they have no given string
-   * @param tables lines on what would happen to the users' tables, and on what cannot be searched
+   * @param discoveredPayloads how many payloads would be removed only because of strings that the
+   *     search found, rather than strings that the user gave
+   * @param tables messages that say what would happen to the users' tables, and which data cannot
+   *     be searched
    */
   public record Preview(
       Map<String, Long> rows,
@@ -56,7 +59,10 @@ public final class ErasureService implements AutoCloseable {
 
   private static final List<SchemaPlugin> PLUGINS = SchemaPlugin.all();
 
-  /** Events come first, so that a rebuild cannot bring a name back. Computed tables come last. */
+  /**
+   * The order in which tables are swept. The events come first, so that a rebuild from their
+   * payloads cannot bring a name back, and computed tables come last.
+   */
   private static final Comparator<MergeTreeTable> SWEEP_ORDER =
       Comparator.comparing((MergeTreeTable table) -> !table.name().equals(DatabaseSweep.EVENTS))
           .thenComparing(
@@ -71,7 +77,10 @@ public final class ErasureService implements AutoCloseable {
       startsWith(person_id, 'erased-') AND (org, source) IN (
           SELECT org, source FROM employee_metrics_hourly WHERE startsWith(person_id, 'erased-'))""";
 
-  /** Changes with the scrubber's rules, so that the worker applies new rules to old rows. */
+  /**
+   * The version of the {@link Scrubber}'s matching rules. Change it together with the rules, so
+   * that the worker sweeps the old rows again.
+   */
   private static final String RULES_VERSION = "3";
 
   private final ClickHouseClient writer;
@@ -80,10 +89,16 @@ public final class ErasureService implements AutoCloseable {
   private final Optional<OutboxSweep> outbox;
   private final Set<String> warnings = new LinkedHashSet<>();
 
-  /** True at first, because another process may have been killed before its recount. */
+  /**
+   * Whether the hourly totals must be recomputed. It starts as true, because another process may
+   * have been killed between its sweep and its recount.
+   */
   private boolean needsRecount = true;
 
-  /** Works on the writer's database, and on the outbox if there is one. Connects on first use. */
+  /**
+   * Creates a service for the writer's database, and for the outbox if one is configured. It
+   * connects on first use.
+   */
   public ErasureService(ClickHouseClient writer, ErasureConfig config, OutboxConfig outbox) {
     this.writer = writer;
     this.store = new ErasureStore(writer, config);
@@ -96,7 +111,7 @@ public final class ErasureService implements AutoCloseable {
     return store.synchronize(List.of()).isEmpty();
   }
 
-  /** Copies the erasures of the file into ClickHouse, from where the worker reads them. */
+  /** Copies the erasures from the local file into ClickHouse, where the worker reads them. */
   public void synchronize() {
     store.synchronize(List.of());
   }
@@ -110,8 +125,9 @@ public final class ErasureService implements AutoCloseable {
   }
 
   /**
-   * Returns the terms, with each term as a word that was erased as a word before. The first erasure
-   * may have removed the payloads that showed the word's other meaning.
+   * Returns the terms, with {@link Term#isWord} set on each that was erased as an ordinary word
+   * before. The earlier erasure may have removed the payloads that showed the word's other meaning,
+   * so a new search might no longer recognise it as a word.
    *
    * @param everywhere the strings that the user wants to replace everywhere nevertheless
    */
@@ -165,7 +181,7 @@ public final class ErasureService implements AutoCloseable {
     outbox.ifPresent(sweep -> count(counts, OUTBOX, sweep.preview(scrubber, remainders)));
     List<String> lines = new ArrayList<>(userTables.describe());
     failures.messages().forEach(failure -> lines.add("Could not search " + failure));
-    for (String table : new DetachedParts(writer).tables()) {
+    for (String table : new DetachedPartTracker(writer).tables()) {
       lines.add(
           "The detached parts of %s are not erased. Once you no longer need them, remove them with ALTER TABLE ... DROP DETACHED PART."
               .formatted(table));
@@ -206,14 +222,15 @@ public final class ErasureService implements AutoCloseable {
     return run(/* allRows= */ true, progress);
   }
 
-  /** Sweeps the rows that no sweep with the same erasures has covered. */
+  /** Sweeps only the rows that have not yet been swept with the current set of erasures. */
   public Map<String, Long> sweepNew(Consumer<String> progress) {
     return run(/* allRows= */ false, progress);
   }
 
   /**
-   * Sweeps some events, whatever earlier sweeps have covered. Call it before their payloads are
-   * deleted, because only a payload shows that the texts in a user's table are an erased person's.
+   * Sweeps the selected events, even if they were swept before. Call it before their payloads are
+   * deleted, because only the payload shows that texts in a user's table belong to an erased
+   * person.
    *
    * @param events an SQL condition on {@code normalized_events}
    */
@@ -264,7 +281,10 @@ public final class ErasureService implements AutoCloseable {
     return ContentHash.of((RULES_VERSION + lines).getBytes(UTF_8));
   }
 
-  /** The tables may be an application's, whose plugin would have led to further names. */
+  /**
+   * Warns of tables that this build does not define. They may belong to an application that is not
+   * installed, whose plugin would have found further names of the person in them.
+   */
   private void warnOfUnknownTables(List<MergeTreeTable> tables) {
     List<String> known = Schema.pipeline().tables();
     List<String> stored = userTables.storedTables();
@@ -283,7 +303,10 @@ public final class ErasureService implements AutoCloseable {
     }
   }
 
-  /** Returns what the last sweep could not do, and which of the users' tables it has emptied. */
+  /**
+   * Returns the warnings of the last sweep: what it could not do, and which of the users' tables it
+   * emptied.
+   */
   public List<String> warnings() {
     return List.copyOf(warnings);
   }
@@ -308,7 +331,7 @@ public final class ErasureService implements AutoCloseable {
   /**
    * Recomputes the hourly totals of erased people. After a recovery the job counts an hour in two
    * rows: stored events under the placeholder, and new events under the id. The sweep gives both
-   * rows one key, so a merge would keep only one of the two totals.
+   * rows the same key, so a merge would keep only one of the two totals.
    */
   private void recountHours() {
     writer.text(PersonHours.recount(HAS_ERASED_PERSON_ID), "TSV");

@@ -15,7 +15,10 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
-/** Finds the other strings of a person in the accounts, the payloads and the plugins' tables. */
+/**
+ * Finds all logins, names and e-mail addresses of a person, starting from those that the user
+ * gives. It searches the accounts, the payloads and the plugins' tables.
+ */
 public final class PersonSearch {
 
   /**
@@ -40,12 +43,15 @@ public final class PersonSearch {
    */
   public record Result(List<Term> terms, List<String> accounts) {}
 
-  /** More strings mean that a shared address or name has led to other people. */
+  /**
+   * The maximum number of strings of one person. If the search finds more, a shared address or name
+   * has probably led it to other people.
+   */
   private static final int MAX_TERMS = 50;
 
   private static final int MAX_ROUNDS = 4;
 
-  /** Chinese, Japanese and Korean full names are written without a space. */
+  /** Matches a Chinese, Japanese or Korean full name, which is written without a space. */
   private static final Pattern FULL_NAME_WITHOUT_SPACE =
       Pattern.compile("[\\p{IsHan}\\p{IsHangul}][\\p{IsHan}\\p{IsHangul}\\p{IsHiragana}]{2,}");
 
@@ -73,7 +79,7 @@ public final class PersonSearch {
   private final List<KnownAccount> accounts = new ArrayList<>();
   private final Map<String, String> originByString = new LinkedHashMap<>();
 
-  /** Logins, addresses and full names. A first name alone identifies nobody. */
+  /** The strings that identify the person: logins, addresses and full names, not first names. */
   private final Set<String> identifying = new HashSet<>();
 
   /** The person's accounts, such as {@code github:583231}. */
@@ -82,7 +88,7 @@ public final class PersonSearch {
   private final Set<String> given = new HashSet<>();
   private final Set<String> searched = new HashSet<>();
 
-  /** The authors and accounts in payloads that have a given string, whoever they are. */
+  /** The authors and accounts in payloads that match a given string, even if of other people. */
   private final Set<PersonFields> withGivenString = new LinkedHashSet<>();
 
   private PersonSearch(ClickHouseClient clickHouse, Consumer<String> progress) {
@@ -95,7 +101,7 @@ public final class PersonSearch {
    *
    * @param clickHouse must be allowed to read payloads
    * @throws HooklineException if a given string cannot name a person or names several people, or
-   *     the search finds over 50
+   *     the search finds over 50 strings
    */
   public static Result find(
       ClickHouseClient clickHouse, Request request, Consumer<String> progress) {
@@ -126,7 +132,7 @@ public final class PersonSearch {
   }
 
   private List<Term> terms(Request request) {
-    AmbiguousLoginDetector ambiguous =
+    AmbiguousLoginDetector detector =
         new AmbiguousLoginDetector(clickHouse, payloads, originByString.keySet());
     List<String> words = request.words().stream().map(Term::normalize).toList();
     List<String> everywhere = request.everywhere().stream().map(Term::normalize).toList();
@@ -138,7 +144,7 @@ public final class PersonSearch {
                   && !everywhere.contains(text)
                   && (words.contains(text)
                       || !identifying.contains(text)
-                      || ambiguous.contains(text));
+                      || detector.isAmbiguous(text));
           terms.add(new Term(text, isWord, origin));
         });
     return terms;
@@ -160,7 +166,10 @@ public final class PersonSearch {
     }
   }
 
-  /** If only names are given, follows the author or the account that has them. */
+  /**
+   * If the user gave only names, adds the logins and addresses of the author or account with that
+   * name. Fails if several people have the name.
+   */
   private void followGivenNames() {
     if (given.stream().anyMatch(text -> text.contains("@"))
         || accounts.stream().anyMatch(account -> hasGiven(account.logins()))
@@ -209,7 +218,10 @@ public final class PersonSearch {
     }
   }
 
-  /** Follows an entry such as {@code Ada Lovelace: [github:ada, jira:5b10ac]}. */
+  /**
+   * Adds the strings from an entry such as {@code Ada Lovelace: [github:ada, jira:5b10ac]} in a
+   * plugin's list of people, if the entry describes the person.
+   */
   private void followListedPerson(ListedPerson person) {
     List<String> ids = person.accounts().stream().map(Term::lower).toList();
     List<String> logins =

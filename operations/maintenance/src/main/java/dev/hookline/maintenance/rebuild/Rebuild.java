@@ -3,7 +3,9 @@ package dev.hookline.maintenance.rebuild;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.ClickHouseException;
+import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.clients.progress.JobBarrier;
+import dev.hookline.clients.progress.ProgressListener;
 import dev.hookline.model.ObjectType;
 import dev.hookline.schema.objects.ObjectTable;
 import dev.hookline.schema.objects.StoredEvent;
@@ -14,10 +16,10 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
 
 /**
- * Runs the providers over the stored payloads, and corrects the tables of objects.
+ * Recomputes the objects, such as pull requests, from the stored payloads, and corrects the object
+ * tables.
  *
  * <ol>
  *   <li>It stages the objects of all events.
@@ -28,21 +30,22 @@ import java.util.function.Consumer;
  * </ol>
  *
  * <p>It deletes only rows of events whose payload it has read. So after a kill at any point, the
- * next rebuild can restore everything. That rebuild starts over, because its providers may differ.
+ * next rebuild can restore everything. The next rebuild starts from the beginning, because it may
+ * run a different version of the providers.
  */
 public final class Rebuild {
 
   private static final int MAX_EXAMPLES = 5;
 
   private final ClickHouseClient writer;
-  private final Consumer<String> progress;
+  private final ProgressListener progress;
   private final List<String> unreadableExamples = new ArrayList<>();
   private long events;
   private long withoutPayload;
   private long unreadable;
   private long corrected;
 
-  private Rebuild(ClickHouseClient writer, Consumer<String> progress) {
+  private Rebuild(ClickHouseClient writer, ProgressListener progress) {
     this.writer = writer;
     this.progress = progress;
   }
@@ -50,13 +53,13 @@ public final class Rebuild {
   /**
    * Rebuilds all tables of the writer's database. It stops any rebuild that still runs.
    *
-   * @param job the job, which must have the same providers
+   * @param job waits for the Flink job, which must run the same version of the providers
    * @param progress receives each step before it starts
    * @throws HooklineException if ClickHouse fails, the job does not catch up, or a later rebuild
    *     takes over
    */
   public static RebuildResult run(
-      ClickHouseClient writer, JobBarrier job, Consumer<String> progress)
+      ClickHouseClient writer, JobBarrier job, ProgressListener progress)
       throws InterruptedException {
     return new Rebuild(writer, progress).run(job);
   }
@@ -65,14 +68,15 @@ public final class Rebuild {
     long start = System.nanoTime();
     Map<ObjectType, ObjectTable> byType = ObjectTable.all(writer);
     List<ObjectTable> tables = new ArrayList<>(byType.values());
-    // Repositories come last. Their insert makes readers of new rows notice the earlier deletions.
+    // Reverses the order, so that repositories come after the objects in them. The insert of the
+    // repositories makes incremental readers notice the earlier deletions.
     Collections.reverse(tables);
     StagedObjects staging = new StagedObjects(writer, byType);
     progress.accept("creating the staging tables");
     staging.create();
     Optional<String> timeoutReason;
     try {
-      String total = writer.text("SELECT count() FROM normalized_events", "TSV").strip();
+      long total = writer.one(Sql.of("SELECT count() FROM normalized_events"), Long.class);
       new StoredEventReader(writer).read(event -> stage(event, staging, total));
       staging.flush();
       tables.forEach(table -> correct(table, staging));
@@ -107,10 +111,10 @@ public final class Rebuild {
         Duration.ofNanos(System.nanoTime() - start));
   }
 
-  private void stage(StoredEvent event, StagedObjects staging, String total) {
+  private void stage(StoredEvent event, StagedObjects staging, long total) {
     long scanned = events + withoutPayload + unreadable;
     if (scanned % 1_000 == 0) {
-      progress.accept(scanned + " of about " + total + " events read");
+      progress.accept(scanned + " of about " + total + " events read", scanned, total);
     }
     if (event.objects().isPresent()) {
       events++;
@@ -131,7 +135,7 @@ public final class Rebuild {
       staging.deleteOutdated(table);
       corrected += outdated;
     }
-    // Includes the successors, because a merge may have dropped them before the deletion.
+    // Inserts the successors again, because a merge may have dropped them before the deletion.
     progress.accept("inserting into " + table.name());
     staging.publish(table);
   }

@@ -1,6 +1,6 @@
 package dev.hookline.maintenance.recovery;
 
-import dev.hookline.audit.DetachedParts;
+import dev.hookline.audit.DetachedPartTracker;
 import dev.hookline.clients.Numbers;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.maintenance.erasure.ErasureService;
@@ -11,7 +11,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * The steps of a {@link Recovery} that need only ClickHouse, in their order. Each is idempotent.
+ * The steps of a {@link Recovery} that need only ClickHouse. The methods are declared in the order
+ * in which they run, and each is idempotent.
  */
 public final class DatabaseRepair {
   private final ClickHouseClient writer;
@@ -26,15 +27,21 @@ public final class DatabaseRepair {
     this.progress = progress;
   }
 
-  /** Fails the status until {@link #finish}. Call it before a backup is restored. */
+  /**
+   * Marks the recovery as unfinished, which the status reports as a problem until {@link #finish}.
+   * Call it before a backup is restored.
+   */
   public void begin() {
     RecoveryState.UNFINISHED.store(writer);
     // The worker's retention must know all erasures before old payloads come back.
     erasures.synchronize();
-    new DetachedParts(writer).check();
+    new DetachedPartTracker(writer).check();
   }
 
-  /** Repairs the tables of the job, which must be stopped, and returns the number of duplicates. */
+  /**
+   * Repairs the tables that the job writes, and returns the number of duplicate rows that were
+   * removed. The job must be stopped.
+   */
   public long repairEventTables() {
     EventTableRepair tables = new EventTableRepair(writer);
     progress.accept("removing duplicate rows");
@@ -46,7 +53,10 @@ public final class DatabaseRepair {
     return duplicates;
   }
 
-  /** Fills and erases the users' tables, and returns a message for each that still lacks rows. */
+  /**
+   * Backfills the users' tables and reapplies the erasures. Returns a message for each table that
+   * still lacks rows.
+   */
   public List<String> updateUserTables(boolean acceptsLoss, Consumer<String> milestones) {
     progress.accept("filling the users' tables");
     UserTables tables = new UserTables(writer);
@@ -59,8 +69,8 @@ public final class DatabaseRepair {
               + " in typed tables.");
     }
     unfilled.addAll(tables.findLostRows());
-    // A sweep refreshes too. It comes before the audit, which could otherwise see the worker's
-    // sweep half done, and fail.
+    // An erasure sweep includes the refresh. It runs before the audit, which could otherwise see a
+    // half-finished sweep of the worker, and fail.
     if (erasures.isEmpty()) {
       tables.refresh(milestones);
     } else {

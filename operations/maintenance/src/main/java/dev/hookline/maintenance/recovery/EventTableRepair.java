@@ -1,6 +1,6 @@
 package dev.hookline.maintenance.recovery;
 
-import dev.hookline.audit.DetachedParts;
+import dev.hookline.audit.DetachedPartTracker;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Literals;
 import dev.hookline.clients.clickhouse.Replicas;
@@ -21,7 +21,7 @@ final class EventTableRepair {
           SELECT _partition_id AS id, -toInt64(count()) AS rows FROM normalized_events FINAL GROUP BY id)
       GROUP BY id HAVING duplicates > 0""";
 
-  /** Counts as views/fill_events_by_hour.sql does. */
+  /** Refills {@code events_by_hour} with the same counts as views/fill_events_by_hour.sql. */
   private static final String EVENTS_BY_HOUR =
       """
       INSERT INTO events_by_hour (org, source, event_type, hour, ingest_block, events, payload_size_avg)
@@ -40,7 +40,7 @@ final class EventTableRepair {
       SELECT table, groupUniqArray(%d)(hex(sipHash64(org, source, event_id))) AS events
       FROM (%s) WHERE %s GROUP BY table""";
 
-  /** The hashes of the events must fit into one statement. */
+  /** The maximum number of event hashes to list in a deletion, so that they fit the statement. */
   private static final int MAX_LISTED_EVENTS = 3_000;
 
   private final ClickHouseClient writer;
@@ -62,7 +62,7 @@ final class EventTableRepair {
 
   /**
    * Deletes the objects of events that are not stored. The job writes objects before their events,
-   * so they outlive an event that Kafka has lost.
+   * so objects can remain when Kafka has lost their event.
    */
   void removeOrphanedObjects() {
     String isOrphan = IS_ORPHAN.formatted(writer.database());
@@ -75,7 +75,7 @@ final class EventTableRepair {
             .collect(Collectors.joining(" UNION ALL "));
     Sql query = Sql.of(ORPHANS.formatted(MAX_LISTED_EVENTS + 1, allObjects, isOrphan));
     for (Orphans orphans : writer.list(query, Orphans.class)) {
-      // A list saves the deletion another scan of all events.
+      // Listing the events spares the deletion another scan of all events.
       String isListed = "hex(sipHash64(org, source, event_id)) IN " + Literals.of(orphans.events());
       Replicas.delete(
           writer,
@@ -88,7 +88,7 @@ final class EventTableRepair {
   void recount() {
     refill("events_by_hour", EVENTS_BY_HOUR);
     refill("employee_metrics_hourly", PersonHours.recount("true"));
-    new DetachedParts(writer).resolve(DetachedParts.HOURLY_TABLES);
+    new DetachedPartTracker(writer).resolve(DetachedPartTracker.HOURLY_TABLES);
   }
 
   private void refill(String table, String insert) {

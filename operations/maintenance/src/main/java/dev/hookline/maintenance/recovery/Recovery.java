@@ -3,7 +3,7 @@ package dev.hookline.maintenance.recovery;
 import dev.hookline.audit.Audit;
 import dev.hookline.audit.AuditLog;
 import dev.hookline.audit.AuditReport;
-import dev.hookline.audit.DetachedParts;
+import dev.hookline.audit.DetachedPartTracker;
 import dev.hookline.audit.LossDetector;
 import dev.hookline.clients.Connections;
 import dev.hookline.clients.HooklineException;
@@ -15,6 +15,7 @@ import dev.hookline.clients.kafka.WebhookLog;
 import dev.hookline.clients.progress.CatchUp;
 import dev.hookline.clients.progress.JobBarrier;
 import dev.hookline.clients.progress.JobProgress;
+import dev.hookline.clients.progress.ProgressListener;
 import dev.hookline.maintenance.erasure.ErasureService;
 import dev.hookline.maintenance.rebuild.Rebuild;
 import dev.hookline.maintenance.rebuild.RebuildResult;
@@ -28,8 +29,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Makes all views correct for the events that ClickHouse or Kafka still has, while deliveries
- * continue.
+ * Recovers from a loss of data or of the job's state, while the gateway keeps accepting deliveries.
+ * Afterwards all views are correct for the events that ClickHouse or Kafka still has.
  *
  * <ol>
  *   <li>It stops the job, and restores a backup if there is one.
@@ -44,33 +45,48 @@ import java.util.function.Consumer;
  *
  * <p>After a failure or a kill at any step, run it again. The schema and the topics must exist:
  * migrate first.
- *
- * @param connections as for an audit
- * @param erasures the caller must close this
- * @param timeout how long the job may take to start and to read Kafka. The audit waits as long
- *     again, but at most 10 minutes
- * @param progress receives the current step
  */
-public record Recovery(
-    Connections connections,
-    ClickHouseClient writer,
-    ErasureService erasures,
-    JobControl job,
-    Duration timeout,
-    Consumer<String> progress) {
+public final class Recovery {
 
-  /** A worker that is down must not hold up the end of a recovery for long. */
+  /**
+   * Caps the final audit's wait, so that a worker that is down does not delay the recovery long.
+   */
   private static final Duration MAX_AUDIT_WAIT = Duration.ofMinutes(10);
 
-  /** Some statements read all payloads. */
+  /** The timeout of one statement. It is long, because some statements read all payloads. */
   private static final Duration STATEMENT_TIMEOUT = Duration.ofHours(12);
 
-  /** Gives the writer a long timeout. */
-  public Recovery {
-    writer = writer.withTimeout(STATEMENT_TIMEOUT);
+  private final Connections connections;
+  private final ClickHouseClient writer;
+  private final ErasureService erasures;
+  private final JobControl job;
+  private final Duration timeout;
+  private final ProgressListener progress;
+
+  /**
+   * Prepares a recovery, without contacting any server.
+   *
+   * @param erasures is not closed by the recovery
+   * @param timeout how long the job may take to start and to read Kafka. The final audit gets the
+   *     same timeout, but at most 10 minutes
+   * @param progress receives the current step
+   */
+  public Recovery(
+      Connections connections,
+      ClickHouseClient writer,
+      ErasureService erasures,
+      JobControl job,
+      Duration timeout,
+      ProgressListener progress) {
+    this.connections = connections;
+    this.writer = writer.withTimeout(STATEMENT_TIMEOUT);
+    this.erasures = erasures;
+    this.job = job;
+    this.timeout = timeout;
+    this.progress = progress;
   }
 
-  /** Runs all steps, and accepts no loss. */
+  /** Runs all steps, without accepting any lost events as permanently lost. */
   public RecoveryResult run(
       Runnable restore, Consumer<String> milestones, Consumer<AuditReport> beforeCheck)
       throws InterruptedException {
@@ -102,7 +118,7 @@ public record Recovery(
     List<Truncation> truncations;
     try (WebhookLog log = new WebhookLog(connections.kafka())) {
       truncations = new TruncationRepair(writer, log, now()).repair();
-      // Resets the committed offsets, which would wrongly say that the job has caught up.
+      // Resets the job's committed offsets, which would wrongly say that the job has caught up.
       log.rewindJob();
     }
 
@@ -123,9 +139,9 @@ public record Recovery(
         Rebuild.run(
             writer,
             JobBarrier.of(connections, timeout, Sleeper.SYSTEM, progress),
-            step -> progress.accept("rebuild: " + step));
+            progress.withPrefix("rebuild: "));
     if (rebuild.withoutPayload() + rebuild.unreadable() == 0) {
-      new DetachedParts(writer).resolve(DetachedParts.OBJECT_TABLES);
+      new DetachedPartTracker(writer).resolve(DetachedPartTracker.OBJECT_TABLES);
     }
     List<String> unfilledTables = database.updateUserTables(acceptsLoss, milestones);
     progress.accept("looking for vanished events");
@@ -170,8 +186,8 @@ public record Recovery(
 
   private AuditReport audit(StoredLosses losses, Consumer<AuditReport> beforeCheck)
       throws InterruptedException {
-    Consumer<String> steps = step -> progress.accept("audit: " + step);
-    // The server ends a query of the auditor after 10 minutes.
+    ProgressListener steps = progress.withPrefix("audit: ");
+    // Audits as the writer, because the server cancels the auditor's queries after 10 minutes.
     Connections asWriter = connections.with(writer);
     Duration wait = Collections.min(List.of(timeout, MAX_AUDIT_WAIT));
     AuditReport report =

@@ -1,6 +1,6 @@
 package dev.hookline.maintenance.recovery;
 
-import dev.hookline.audit.TruncatedRows;
+import dev.hookline.audit.TruncatedRowFinder;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Literals;
 import dev.hookline.clients.clickhouse.Replicas;
@@ -14,9 +14,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Records where Kafka's log was truncated, and frees the offsets that the log uses again. The rows
- * of the lost records get a topic id of their own, which contains {@code @}. So audits, decisions
- * and replays treat them as rows of an earlier topic. The job must be stopped. Idempotent.
+ * Records where Kafka has lost the end of a partition's log, and marks the rows of the lost
+ * records, because Kafka reuses their offsets. The marked rows get a different topic id, which
+ * contains {@code @}, so audits, decisions about rejects and replays treat them as rows of an
+ * earlier topic. The job must be stopped. Idempotent.
  */
 final class TruncationRepair {
 
@@ -27,8 +28,9 @@ final class TruncationRepair {
   private static final int MAX_ROWS = 5_000;
 
   /**
-   * The job reads every offset, and only duplicates have no row. So a row that is further beyond
-   * the log's end and all other rows is not the job's, and stays invented.
+   * The largest gap in offsets between the rows of lost records. The job reads every offset, and
+   * only duplicates get no row, so a row further beyond the log's end and all other rows was not
+   * written by the job. Such a row is not marked, and the audit still reports it as invented.
    */
   private static final int MAX_GAP = 100;
 
@@ -41,7 +43,11 @@ final class TruncationRepair {
   private static final String PAGES =
       "SELECT DISTINCT kafka_offset - kafka_offset % {size:Int64} AS page FROM (${stored}) ORDER BY page";
 
-  /** The row before the first lost row may be new, if only duplicates were lost at its offset. */
+  /**
+   * Records a truncation, with the time of the row before the first lost offset. That time is
+   * capped at the first lost row's, because the row before may have been written after the
+   * truncation, if the record lost at its offset was a duplicate.
+   */
   private static final String RECORD =
       """
       INSERT INTO log_truncations
@@ -56,9 +62,12 @@ final class TruncationRepair {
       FROM log_truncations WHERE found_at > {since:DateTime64(3, 'UTC')}
       GROUP BY topic_id, kafka_partition, missing_from ORDER BY until, partition""";
 
-  /** Each reject gets its own suffix, because one offset can be lost several times. */
+  /**
+   * The SQL for a lost reject's new topic id. Each reject gets its own suffix, because the same
+   * offset can be lost several times.
+   */
   private static final String NEW_TOPIC_ID =
-      "concat(topic_id, '@', lower(left(%s, 8)))".formatted(TruncatedRows.HASH_SQL);
+      "concat(topic_id, '@', lower(left(%s, 8)))".formatted(TruncatedRowFinder.HASH_SQL);
 
   private static final String COPY_DECISIONS =
       """
@@ -90,12 +99,14 @@ final class TruncationRepair {
   }
 
   /**
-   * Compares all rows with the log. Call it before the job's committed offsets are reset.
+   * Finds and repairs truncations by comparing all rows with Kafka's log. Call it before the job's
+   * committed offsets are reset.
    *
    * @return the truncations that recoveries have found within Kafka's retention
    */
   List<Truncation> repair() {
-    // A restore brings back rejects that were moved before. They show no further truncation.
+    // A restore can bring back rejects that an earlier repair has already marked. They are marked
+    // again first, so that they are not taken for a new truncation.
     moveRejects(
         "(%s, kafka_offset) IN (SELECT topic_id, kafka_offset FROM %s.rejected_events)"
             .formatted(NEW_TOPIC_ID, writer.database()));
@@ -116,7 +127,8 @@ final class TruncationRepair {
     boolean isRecorded = false;
     for (long page : writer.list(pages, Long.class)) {
       Range range = new Range(Math.max(page, inLog.from()), page + PAGE_OFFSETS);
-      List<TruncatedRows.Row> rows = TruncatedRows.find(writer, log, topic, partition, range);
+      List<TruncatedRowFinder.Row> rows =
+          TruncatedRowFinder.find(writer, log, topic, partition, range);
       int lost = 0;
       while (lost < rows.size() && rows.get(lost).offset() < readUntil + MAX_GAP) {
         readUntil = Math.max(readUntil, rows.get(lost++).offset());
@@ -124,7 +136,7 @@ final class TruncationRepair {
       if (lost > 0 && !isRecorded) {
         Instant firstLost =
             rows.stream()
-                .map(TruncatedRows.Row::receivedAt)
+                .map(TruncatedRowFinder.Row::receivedAt)
                 .filter(Instant.EPOCH::isBefore)
                 .findFirst()
                 .orElse(now);
@@ -150,16 +162,19 @@ final class TruncationRepair {
             .bind("now", now));
   }
 
-  private void markLost(List<TruncatedRows.Row> rows) {
-    List<String> hashes = rows.stream().map(TruncatedRows.Row::hash).toList();
+  private void markLost(List<TruncatedRowFinder.Row> rows) {
+    List<String> hashes = rows.stream().map(TruncatedRowFinder.Row::hash).toList();
     String isLost =
         "kafka_offset >= %d AND %s IN %s"
-            .formatted(rows.get(0).offset(), TruncatedRows.HASH_SQL, Literals.of(hashes));
+            .formatted(rows.get(0).offset(), TruncatedRowFinder.HASH_SQL, Literals.of(hashes));
     Replicas.mutate(writer, "normalized_events", Sql.of(MARK_EVENTS).with("is_lost", isLost));
     moveRejects(isLost);
   }
 
-  /** A reject is copied and then deleted, because no mutation can change a column of the key. */
+  /**
+   * Gives the matching rejects and their decisions a new topic id. The rows are copied and then
+   * deleted, because a mutation cannot change a key column.
+   */
   private void moveRejects(String isLost) {
     String rejects =
         "SELECT *, %s AS new_topic_id FROM %s.rejected_events WHERE %s"

@@ -6,7 +6,7 @@ import dev.hookline.contract.ContentHash;
 import dev.hookline.contract.ContentType;
 import dev.hookline.contract.EventIdentity;
 import dev.hookline.contract.WebhookRecord;
-import dev.hookline.maintenance.rejects.ReplayPlan.NotReplayableException;
+import dev.hookline.maintenance.rejects.ReplayRecordFactory.NotReplayableException;
 import dev.hookline.provider.custom.CustomProvider;
 import dev.hookline.secrets.OrganisationConfig;
 import java.util.HashMap;
@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * Gives the conflict of a custom source its own identity, after the user has corrected an {@code
- * id} that was not unique.
+ * Computes a new identity for a custom source's event that was rejected as a conflict. That helps
+ * after the user has corrected an {@code id} in the source's description that was not unique.
  */
 final class ConflictResolver {
 
@@ -43,7 +43,7 @@ final class ConflictResolver {
                 () ->
                     new NotReplayableException(
                         "the description's 'id' needs a field that the body lacks, or a header, which is not stored; have the sender redeliver it"));
-    // The first body keeps its row under the old id, so its retry must not get a second row.
+    // The stored event keeps its old id, so a retry of it must not get a second row under a new id.
     String counted =
         table
             .countedPayload(old)

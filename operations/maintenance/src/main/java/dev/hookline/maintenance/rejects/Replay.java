@@ -30,13 +30,13 @@ import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
 /**
- * Appends rejected records to the log again, under their identity, or under a new one that {@link
- * ConflictResolver} finds. It bypasses the gateway, whose claim would treat them as duplicates. A
- * reject is marked only after Kafka's acknowledgement, so a killed replay causes at most
+ * Writes rejected events to Kafka again, under their original identity or under a new one from
+ * {@link ConflictResolver}. It bypasses the gateway, which would treat them as duplicates. A reject
+ * is marked as replayed only after Kafka's acknowledgement, so a killed replay causes at most
  * duplicates, which the job drops.
  *
- * <p>Only the job knows its columns and its version. So while the job runs, a reject is marked only
- * after its event has a row.
+ * <p>Whether the job accepts an event depends on the job's version and its tables' columns. So
+ * while the job runs, a reject is marked only after its event has been stored.
  */
 public final class Replay implements AutoCloseable {
 
@@ -48,7 +48,7 @@ public final class Replay implements AutoCloseable {
   /**
    * What happened to one reject.
    *
-   * @param replayed false if it keeps its state
+   * @param replayed false if the reject's state is unchanged
    * @param text the message for the user
    */
   public record Result(String id, boolean replayed, String text) {}
@@ -63,14 +63,17 @@ public final class Replay implements AutoCloseable {
   private final WebhookLog log;
   private final KafkaProducer<byte[], byte[]> producer;
 
-  /** The rejects that wait for the job, by the partition/offset of their new record. */
+  /**
+   * The sent rejects that the job has not processed yet, by the partition/offset of their new
+   * record.
+   */
   private final Map<String, Sent> pending = new LinkedHashMap<>();
 
   /** The rejects to mark as replayed at the end of the batch. */
   private final List<RejectRow> done = new ArrayList<>();
 
   /**
-   * Opens the clients. The table must be open for writing.
+   * Opens the Kafka clients. The table must use a ClickHouse client that may write.
    *
    * @param organisations loads an organisation's settings; called only for a custom source's
    *     conflict
@@ -111,7 +114,7 @@ public final class Replay implements AutoCloseable {
     for (RejectRow reject : rejects) {
       try {
         replay(reject, counted, results);
-      } catch (ReplayPlan.NotReplayableException e) {
+      } catch (ReplayRecordFactory.NotReplayableException e) {
         results.accept(new Result(reject.id(), false, "not replayed: " + e.getMessage()));
       }
       if (done.size() + pending.size() == BATCH_SIZE) {
@@ -142,7 +145,8 @@ public final class Replay implements AutoCloseable {
     List<RejectRow> repeated = new ArrayList<>();
     for (RejectRow row : table.select(RejectFilter.ofAll(List.copyOf(pending.keySet())))) {
       Sent sent = pending.get(row.id());
-      // An offset can be reused. The event of a window_expired has a row.
+      // Compares identities, because Kafka can reuse an offset. A window_expired reject is not a
+      // failure, because its event is stored.
       if (sent != null
           && !row.equals(sent.reject())
           && row.identity().equals(sent.identity())
@@ -176,12 +180,12 @@ public final class Replay implements AutoCloseable {
   }
 
   private void replay(RejectRow reject, Map<String, String> counted, Consumer<Result> results)
-      throws ReplayPlan.NotReplayableException, InterruptedException {
+      throws ReplayRecordFactory.NotReplayableException, InterruptedException {
     if (reject.has(RejectReason.WINDOW_EXPIRED)) {
-      throw new ReplayPlan.NotReplayableException(
+      throw new ReplayRecordFactory.NotReplayableException(
           "it has a row, and a duplicate cannot change its hour; drop it");
     }
-    // The job forgets an identity after some time. Then a duplicate would become a second row.
+    // Skips a stored event, because the job's deduplication expires and it would get a second row.
     if (reject.contentHash().equals(counted.get(reject.identity()))) {
       succeed(reject, "already has a row; nothing sent", results);
       return;
@@ -189,27 +193,28 @@ public final class Replay implements AutoCloseable {
     boolean isConflict = reject.has(RejectReason.IDENTITY_CONFLICT);
     boolean needsNewIdentity = isConflict && CustomSources.isCustom(reject.source());
     if (!needsNewIdentity && (isConflict || counted.containsKey(reject.identity()))) {
-      throw new ReplayPlan.NotReplayableException(
+      throw new ReplayRecordFactory.NotReplayableException(
           "another body counts under this identity; drop it");
     }
-    // Even if Kafka still has it: an import no longer recognises this reject, and may have sent it.
+    // Refuses even if Kafka still has the record: without the payload, an import no longer
+    // recognises this reject, and may have sent the event already.
     if (reject.payloadExpired()) {
-      throw new ReplayPlan.NotReplayableException(
+      throw new ReplayRecordFactory.NotReplayableException(
           "the worker's payloadRetention has deleted its payload; import the event, or drop it");
     }
     if (reject.has(RejectReason.COLUMN_LIMIT) && !jobRuns) {
-      throw new ReplayPlan.NotReplayableException(
+      throw new ReplayRecordFactory.NotReplayableException(
           "only the job can tell whether it fits its columns now; replay it while the job runs");
     }
     Optional<WireRecord> original = RejectedRecordFinder.find(log, reject);
     if (needsNewIdentity && original.isEmpty()) {
-      throw new ReplayPlan.NotReplayableException(
+      throw new ReplayRecordFactory.NotReplayableException(
           "Kafka no longer has the record; correct 'id', and have the sender redeliver it");
     }
     WebhookRecord record =
         original.isPresent()
-            ? ReplayPlan.ofRecord(original.get(), Instant.now())
-            : ReplayPlan.ofRow(reject, table.payload(reject), Instant.now());
+            ? ReplayRecordFactory.ofRecord(original.get(), Instant.now())
+            : ReplayRecordFactory.ofRow(reject, table.payload(reject), Instant.now());
     if (needsNewIdentity) {
       sendUnlessCounted(reject, conflicts.resolve(record), results);
     } else {
@@ -217,9 +222,12 @@ public final class Replay implements AutoCloseable {
     }
   }
 
-  /** The sender, or a replay that was killed, may have sent the event under its new identity. */
+  /**
+   * Sends the record unless its new identity is already stored, which happens if the sender or a
+   * killed replay has sent the event.
+   */
   private void sendUnlessCounted(RejectRow reject, WebhookRecord record, Consumer<Result> results)
-      throws ReplayPlan.NotReplayableException, InterruptedException {
+      throws ReplayRecordFactory.NotReplayableException, InterruptedException {
     String identity = record.identity().toString();
     String counted = table.countedHashes(List.of(identity)).get(identity);
     if (counted == null) {
@@ -227,13 +235,13 @@ public final class Replay implements AutoCloseable {
     } else if (counted.equals(record.contentHash())) {
       succeed(reject, "already has a row as " + identity + "; nothing sent", results);
     } else {
-      throw new ReplayPlan.NotReplayableException(
+      throw new ReplayRecordFactory.NotReplayableException(
           "another body counts as " + identity + "; drop it");
     }
   }
 
   private void send(RejectRow reject, WebhookRecord record, Consumer<Result> results)
-      throws ReplayPlan.NotReplayableException, InterruptedException {
+      throws ReplayRecordFactory.NotReplayableException, InterruptedException {
     try {
       var sent = producer.send(kafkaRecord(record)).get();
       String newId = sent.partition() + "/" + sent.offset();
@@ -244,7 +252,7 @@ public final class Replay implements AutoCloseable {
       }
     } catch (ExecutionException | KafkaException e) {
       if (e.getCause() instanceof RecordTooLargeException) {
-        throw new ReplayPlan.NotReplayableException(
+        throw new ReplayRecordFactory.NotReplayableException(
             "its body of %d bytes is too large for Kafka; raise kafka.maxRecordSize and run 'hookline migrate', or drop it"
                 .formatted(record.body().length));
       }

@@ -32,7 +32,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.io.TempDir;
 
-/** On the engine as {@code hookline up} starts it: in its sandbox, with the writer's grants. */
+/**
+ * Tests backups on the embedded ClickHouse as {@code hookline up} starts it: in its sandbox, and
+ * with the writer's grants.
+ */
 class BackupIT {
 
   private static final Duration DAY = Duration.ofDays(1);
@@ -189,7 +192,7 @@ class BackupIT {
     assertThat(backups.list()).containsExactly(good);
     Files.delete(unsynced);
 
-    // As ClickHouse leaves it if it is killed while it writes the index, and before that.
+    // Simulates a ClickHouse that was killed while it wrote the index, and then before it did.
     Files.writeString(folder.resolve(dead.path()).resolve(".lock"), "a UUID");
     assertThat(backups.list()).containsExactly(good);
     Files.delete(folder.resolve(dead.path()).resolve(".backup"));
@@ -422,17 +425,20 @@ class BackupIT {
   @Test
   void restoresABackupOfTheOldestReleaseAndRefusesAnOlderOne() {
     insertEvents(0, 2);
-    String release = "INSERT INTO schema_migrations (version) SELECT number + 1 FROM numbers(%d)";
-    run(release.formatted(37));
-    Backup older = backups.create(true);
-    run(release.formatted(43));
+    run("INSERT INTO schema_migrations (version) SELECT number + 1 FROM numbers(43)");
     Backup oldest = backups.create(true);
-    run("ALTER TABLE schema_migrations DELETE WHERE version <= 43 SETTINGS mutations_sync = 2");
+    run(
+        "CREATE TABLE log_copy ENGINE = Memory AS SELECT * FROM schema_migrations WHERE version > 43");
+    run("ALTER TABLE schema_migrations DELETE WHERE version > 43 SETTINGS mutations_sync = 2");
+    Backup older = backups.create(true);
+    run("TRUNCATE TABLE schema_migrations");
+    run("INSERT INTO schema_migrations SELECT * FROM log_copy");
+    run("DROP TABLE log_copy");
     deleteEvents();
 
     assertThatThrownBy(() -> backups.requireRestorable(older))
-        .hasMessageContaining("restore it with 0.4.0 (commit 4d688a85)");
-    assertThatThrownBy(() -> backups.restore(older, step -> {})).hasMessageContaining("older than");
+        .hasMessageContaining("restore it with 0.5.0 (commit f304bc79)");
+    assertThatThrownBy(() -> backups.restore(older, step -> {})).hasMessageContaining("too old");
     assertThat(run("SELECT count() FROM normalized_events")).isEqualTo("0");
     assertThat(run("SHOW TABLES LIKE 'restore%'")).isEmpty();
 
@@ -500,7 +506,10 @@ class BackupIT {
     }
   }
 
-  /** Inserts one block. The first has a partition of its own, so no merge rewrites it. */
+  /**
+   * Inserts one block of events. The block that starts at 0 has its own partition, so that no merge
+   * rewrites it.
+   */
   private static void insertEvents(int first, int count) {
     run(
         """

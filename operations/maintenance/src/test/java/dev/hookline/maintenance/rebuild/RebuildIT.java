@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.progress.JobBarrier;
+import dev.hookline.clients.progress.ProgressListener;
 import dev.hookline.contract.EventIdentity;
 import dev.hookline.model.PullRequest;
 import dev.hookline.provider.EventLoader;
@@ -20,13 +21,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
-import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Corrects pull requests that an earlier provider got wrong. Each title names its event. */
+/**
+ * Tests that a rebuild corrects the pull requests that an earlier version of a provider got wrong.
+ * Each pull request's title names its event.
+ */
 class RebuildIT {
 
   /** A job that has caught up and receives nothing more. */
@@ -194,7 +197,7 @@ class RebuildIT {
         .version();
   }
 
-  private static Consumer<String> at(String step, Runnable action) {
+  private static ProgressListener at(String step, Runnable action) {
     return current -> {
       if (current.startsWith(step)) {
         action.run();

@@ -21,14 +21,14 @@ public final class LoopbackPort {
   private static final int DEFAULT_EPHEMERAL_LOW = 32_768;
   private static final int ATTEMPTS = 200;
 
-  private static final PortClaims CLAIMS =
-      new PortClaims(CacheDirectory.path().resolve("ports.lock"));
+  private static final PortReservations CLAIMS =
+      new PortReservations(CacheDirectory.path().resolve("ports.lock"));
 
   private LoopbackPort() {}
 
   /**
-   * Chooses a free port. Other JVMs of this user do not get it while this one runs, even if nothing
-   * listens on it.
+   * Chooses a free port and reserves it until this JVM exits, so that the user's other JVMs do not
+   * choose it even while nothing listens on it.
    *
    * @throws StandaloneException if none was found
    */
@@ -71,7 +71,7 @@ public final class LoopbackPort {
   /**
    * Checks that a port is free.
    *
-   * @throws StandaloneException if it is not; names the port, the component and the setting
+   * @throws StandaloneException if the port is in use
    */
   public static void requireFree(int port, String component) {
     if (!isFree(port)) {
@@ -91,7 +91,8 @@ public final class LoopbackPort {
   /** The lowest port that the kernel uses for outgoing connections. */
   static int ephemeralLow() {
     try {
-      // The kernel answers only the first read, in which Files.readString asks for a single byte.
+      // Files.readString does not work here, because its first read asks for a single byte, and the
+      // kernel returns data only for the first read of this file.
       String range = String.join(" ", Files.readAllLines(EPHEMERAL_RANGE));
       return Integer.parseInt(range.trim().split("\\s+", 2)[0]);
     } catch (IOException | NumberFormatException e) {

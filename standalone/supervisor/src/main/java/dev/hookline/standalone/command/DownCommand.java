@@ -34,7 +34,7 @@ public final class DownCommand implements Callable<Integer> {
     Terminal terminal = context.terminal(json);
     List<String> stopped;
     try (Progress progress = terminal.progress("stopping")) {
-      stopped = StackStopper.stop(new StackDirectory(context.home()), progress::setStep);
+      stopped = StackStopper.stop(new StackDirectory(context.home()), progress);
     }
     terminal.print(
         stopped.isEmpty()

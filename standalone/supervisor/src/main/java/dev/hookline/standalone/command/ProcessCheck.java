@@ -15,10 +15,18 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Asks each process of a running stack whether it works. The state file cannot tell: a process may
- * hang, and a supervisor cannot write to a full disk.
+ * Checks the health of each process of a running stack. The state file is not enough for this,
+ * because a process may hang, and the supervisor cannot update the file on a full disk.
  */
-record ProcessCheck(Installation installation, Status status) {
+final class ProcessCheck {
+
+  private final Installation installation;
+  private final Status status;
+
+  private ProcessCheck(Installation installation, Status status) {
+    this.installation = installation;
+    this.status = status;
+  }
 
   /** Returns each process that is dead, does not answer or is not ready, with the reason. */
   static List<String> problems(StackState state, Installation installation) {
@@ -53,7 +61,7 @@ record ProcessCheck(Installation installation, Status status) {
     return health(process.name()).filter(health -> !health.isUp()).map(Health::problem);
   }
 
-  /** Returns empty if the health is unknown. */
+  /** Returns the health of a process, or empty if it is unknown. */
   private Optional<Health> health(String process) {
     return switch (process.replaceFirst("-\\d+$", "")) {
       case "supervisor" -> Optional.empty();

@@ -6,14 +6,14 @@ import dev.hookline.cli.CommandGroup;
 import dev.hookline.cli.LocalInstallation;
 import dev.hookline.maintenance.recovery.JobControl;
 import dev.hookline.standalone.supervisor.FullDiskGuard;
-import dev.hookline.standalone.supervisor.LocalJob;
+import dev.hookline.standalone.supervisor.LocalJobControl;
 import dev.hookline.standalone.supervisor.StackDirectory;
 import dev.hookline.standalone.supervisor.StackState;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Adds the commands that run Hookline on one machine, and points all others to that machine. */
+/** Adds the commands that manage the local stack, and lets all other commands find that stack. */
 public final class StandalonePlugin implements CliPlugin {
 
   @Override
@@ -29,7 +29,7 @@ public final class StandalonePlugin implements CliPlugin {
 
   @Override
   public Optional<JobControl> localJob(CliContext context) {
-    return Optional.of(new LocalJob(new StackDirectory(context.home())));
+    return Optional.of(new LocalJobControl(new StackDirectory(context.home())));
   }
 
   @Override

@@ -14,11 +14,27 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Generates the credentials for Kafka, Flink and the admin routes. No data depends on them. */
-record CredentialFiles(Path directory) {
+/**
+ * Generates and reads the local stack's credentials for Kafka, Flink and the admin endpoints. No
+ * stored data depends on them, so they can be regenerated.
+ */
+final class CredentialFiles {
   private static final Duration KEYTOOL_TIMEOUT = Duration.ofMinutes(2);
 
-  /** Creates the missing or damaged files. The caller must hold the lock of a private home. */
+  private final Path directory;
+
+  CredentialFiles(Path directory) {
+    this.directory = directory;
+  }
+
+  Path directory() {
+    return directory;
+  }
+
+  /**
+   * Creates any credential files that are missing or damaged. The data directory must already be
+   * private, and the caller must hold its lock.
+   */
   void prepare() {
     for (Path file : List.of(forHttp().adminToken(), kafkaPasswordFile())) {
       if (file.toFile().length() == 0) {
@@ -58,7 +74,10 @@ record CredentialFiles(Path directory) {
     return directory.resolve("kafka-password");
   }
 
-  /** Runs keytool, because the JDK has no public API that creates a certificate. */
+  /**
+   * Generates Flink's key store by running keytool, because the JDK has no public API for creating
+   * a certificate.
+   */
   private void generateKeyStore() {
     Path generated = directory.resolve("generated.p12");
     List<String> command = new ArrayList<>();

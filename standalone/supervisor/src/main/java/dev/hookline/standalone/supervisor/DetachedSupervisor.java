@@ -18,7 +18,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 
-/** Starts a supervisor that outlives the command, and waits for one that is starting. */
+/**
+ * Starts the supervisor as a background process for {@code up --detach}, and waits until its stack
+ * is ready.
+ */
 public final class DetachedSupervisor {
   /**
    * The timeout of a start. It is long, because the first start downloads the ClickHouse engine.
@@ -35,10 +38,10 @@ public final class DetachedSupervisor {
    * terminal do not affect that session.
    *
    * @param gatewayConfig the gateway's configuration file
-   * @return the state of the stack, ready
+   * @return the state of the stack once it is ready
    * @throws HooklineException when the stack did not start, with the reason
    */
-  @SuppressWarnings("try") // the lock is only held
+  @SuppressWarnings("try") // the lock is held, but never referenced
   public static StackState start(CliContext context, Path gatewayConfig, Terminal terminal) {
     StackDirectory home = new StackDirectory(context.home());
     StackSettings settings = StackSettings.of(context, gatewayConfig);
@@ -54,7 +57,7 @@ public final class DetachedSupervisor {
             "--config",
             settings.gatewayConfig().toString());
     try (DirectoryLock startLock = lockLog(home)) {
-      // Only a file in append mode can be rotated.
+      // Truncate the log here and open it in append mode, which log rotation requires.
       Files.writeString(home.supervisorLog(), "");
       ProcessBuilder builder =
           new ProcessBuilder(command)
@@ -79,8 +82,8 @@ public final class DetachedSupervisor {
   }
 
   /**
-   * Takes the lock for starting. Two supervisors would overwrite each other's log, which has the
-   * cause of a failure.
+   * Takes the lock that allows only one start at a time. Otherwise two supervisors would overwrite
+   * each other's log, and with it the cause of a failure.
    */
   private static DirectoryLock lockLog(StackDirectory home) throws IOException {
     Files.createDirectories(home.logs());
@@ -92,8 +95,8 @@ public final class DetachedSupervisor {
   /**
    * Waits until a stack is up.
    *
-   * @param supervisor its process
-   * @return the state of the stack, ready
+   * @param supervisor the supervisor's process
+   * @return the state of the stack once it is ready
    * @throws HooklineException when the stack did not start, with the reason
    */
   public static StackState await(StackDirectory home, ProcessHandle supervisor, Terminal terminal) {
@@ -113,7 +116,7 @@ public final class DetachedSupervisor {
         if (state.isPresent() && state.get().phase() == Phase.READY) {
           return state.get();
         }
-        state.ifPresent(current -> progress.setStep(current.message()));
+        state.ifPresent(current -> progress.accept(current.message()));
         LockSupport.parkNanos(POLL_INTERVAL.toNanos());
       }
     }

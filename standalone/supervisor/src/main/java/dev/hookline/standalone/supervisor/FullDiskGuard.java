@@ -4,22 +4,30 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * Keeps Kafka, ClickHouse and Flink stopped while the data directory's disk is full.
+ * Keeps Kafka, ClickHouse and Flink stopped while the disk of the data directory is full.
  *
- * <p>The embedded engine ignores a failed write, and keeps a broken part. At its next start, it
- * discards that part. If the part came from a merge, it uses the sources again, but it keeps
- * sources for only 8 minutes. If the part came from an insert, the restored job sends the block
- * again, unless a later checkpoint has completed. So both must stop at once.
+ * <p>The embedded ClickHouse engine ignores a failed write and leaves a broken part, which it
+ * discards at its next start. If the part came from a merge, the engine falls back to the source
+ * parts, but it keeps those for only 8 minutes. If the part came from an insert, the restored job
+ * sends the block again, but only if no later checkpoint has completed. ClickHouse and Flink must
+ * therefore both be stopped immediately.
  *
- * <p>A Kafka that cannot write while it recovers a segment takes that segment for corrupt, and
- * empties it. If that hits its metadata, all topics are gone. So it must not start.
+ * <p>If Kafka cannot write while it recovers a log segment, it treats the segment as corrupt and
+ * truncates it. If that happens to its metadata log, all topics are lost, so Kafka must not start
+ * on a full disk.
  */
-public record FullDiskGuard(Path home) {
+public final class FullDiskGuard {
   private static final long MIN_FREE_MIB = 64;
+
+  private final Path home;
+
+  public FullDiskGuard(Path home) {
+    this.home = home;
+  }
 
   /** Whether the supervisor must keep the process of this name stopped. */
   public boolean mustStayStopped(String process) {
-    return (process.matches("kafka|clickhouse") || LocalJob.isFlink(process)) && isFull();
+    return (process.matches("kafka|clickhouse") || LocalJobControl.isFlink(process)) && isFull();
   }
 
   /** Returns the problem and its remedy, if the disk is full. */
@@ -32,7 +40,7 @@ public record FullDiskGuard(Path home) {
   }
 
   private boolean isFull() {
-    // Both are 0 if the file system does not tell.
+    // Both values are 0 if the file system does not report them.
     return home.toFile().getUsableSpace() < MIN_FREE_MIB << 20 && home.toFile().getTotalSpace() > 0;
   }
 }

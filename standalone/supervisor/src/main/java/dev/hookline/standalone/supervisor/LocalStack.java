@@ -31,8 +31,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Everything that {@code hookline up} starts. {@link #start} and {@link #startReaders} list the
- * components in order.
+ * The servers and Hookline processes that {@code hookline up} runs. {@link #start} and {@link
+ * #startJobWorkerAndConsole} start them in order.
  */
 final class LocalStack implements AutoCloseable {
   static final String JOB_MANAGER = "flink-jobmanager";
@@ -57,7 +57,8 @@ final class LocalStack implements AutoCloseable {
    * keep running until {@link #close}.
    */
   void start(Installation installation) {
-    // The gateway needs only its topic, and senders that do not retry lose events until it runs.
+    // Start the gateway first if its topic already exists, because senders that do not retry lose
+    // events for as long as it is down.
     if (isTopicSetUp(installation)) {
       launchGateway();
     }
@@ -69,8 +70,10 @@ final class LocalStack implements AutoCloseable {
     programs.get(GATEWAY).awaitStart();
   }
 
-  /** Starts the remaining components, and waits until all are ready. */
-  void startReaders() {
+  /**
+   * Starts the console, the worker and Flink with the job, and waits until all of them are ready.
+   */
+  void startJobWorkerAndConsole() {
     launch(CONSOLE, settings.consoleConfig(), settings.console(), settings.console());
     launch(WORKER, settings.workerConfig(), settings.worker(), settings.worker());
     startFlinkWithJob();
@@ -78,8 +81,8 @@ final class LocalStack implements AutoCloseable {
   }
 
   /**
-   * Whether the last migration had the same settings, so that the next will not change or refuse
-   * the topic.
+   * Returns whether the topic settings are the same as at the last migration, in which case the
+   * next migration will neither change nor reject the topic.
    */
   private boolean isTopicSetUp(Installation installation) {
     try {
@@ -138,7 +141,8 @@ final class LocalStack implements AutoCloseable {
         FlinkJob.of(settings.jobJar())
             .withArgs("--config", settings.jobConfig().toString())
             .withEnvironment(settings.environment());
-    // Each subtask takes part in each checkpoint, which is most of the CPU without events.
+    // Use one subtask per TaskManager, because every subtask takes part in every checkpoint, which
+    // accounts for most of an idle job's CPU.
     Objects.requireNonNull(servers)
         .startFlink(
             job.withParallelism(settings.taskManagers()),
@@ -150,7 +154,7 @@ final class LocalStack implements AutoCloseable {
     String name = program.label();
     progress.accept("starting " + name);
     Map<String, String> environment =
-        program == GATEWAY ? settings.environment() : settings.readerEnvironment();
+        program == GATEWAY ? settings.environment() : settings.workerAndConsoleEnvironment();
     Path log = new StackDirectory(context.home()).logs().resolve(name + ".log");
     Launch launch =
         new Launch(name, program.lib(context.dist()), config, environment, url, adminUrl, log);
@@ -166,7 +170,7 @@ final class LocalStack implements AutoCloseable {
   }
 
   /**
-   * Returns the started servers and then Hookline's programs, with each of Flink's processes
+   * Returns the started servers followed by Hookline's own processes. Each Flink process is listed
    * separately.
    */
   List<ManagedService> processes() {
@@ -184,7 +188,8 @@ final class LocalStack implements AutoCloseable {
   }
 
   /**
-   * Stops Hookline's programs, then the servers that they need, even if a program fails to stop.
+   * Stops Hookline's own processes and then the servers that they depend on. The servers are
+   * stopped even if a process fails to stop.
    */
   @Override
   @SuppressWarnings("try") // the resource is only there to be closed last

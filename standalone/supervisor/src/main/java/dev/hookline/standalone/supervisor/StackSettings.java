@@ -44,19 +44,19 @@ public final class StackSettings {
           "postgres",
           "worker");
 
-  /** The variable with the optional components to start, separated by commas. */
+  /** The environment variable that lists the optional components to start, separated by commas. */
   public static final String WITH = "HOOKLINE_WITH";
 
-  /** PostgreSQL, for the outbox and the alerts. */
+  /** The name of the optional component that starts PostgreSQL, for the outbox and the alerts. */
   public static final String OUTBOX = "outbox";
 
-  /** The variable with the number of TaskManagers. One has all the slots that the job needs. */
+  /** The environment variable with the number of TaskManagers; one is enough for the job. */
   public static final String TASK_MANAGERS = "HOOKLINE_TASK_MANAGERS";
 
-  /** If this variable is {@code true}, the console does not get the generated password. */
+  /** The environment variable that starts the console without a password if true. */
   public static final String OPEN_CONSOLE = "HOOKLINE_CONSOLE_OPEN";
 
-  /** If this variable is {@code false}, Kafka and ClickHouse do not sync what they write. */
+  /** The environment variable that turns off disk syncs in Kafka and ClickHouse if false. */
   public static final String SYNC = "HOOKLINE_SYNC";
 
   private static final String BACKUP_TO = "HOOKLINE_BACKUP_TO";
@@ -88,7 +88,8 @@ public final class StackSettings {
   }
 
   /**
-   * Checks that all files are there, and creates the data directory.
+   * Returns the settings of a stack, after checking that the required settings files and jars exist
+   * and creating the data directory.
    *
    * @param gatewayConfig the gateway's configuration file
    * @throws HooklineException naming the file that is missing
@@ -179,8 +180,8 @@ public final class StackSettings {
   }
 
   /**
-   * Chooses the passwords and ports, looks for Redis, and checks the settings of gateway and
-   * console with them. Needs the data directory's lock.
+   * Prepares the passwords, credentials and ports, looks for Redis, and then validates the settings
+   * of the gateway, the console and the worker. The caller must hold the data directory's lock.
    *
    * @throws HooklineException naming the variable or the setting that cannot be used
    * @throws dev.hookline.standalone.servers.StandaloneException when a fixed port is in use
@@ -212,8 +213,10 @@ public final class StackSettings {
       gateway = url(config.listen());
       admin = url(config.admin());
       console =
-          url(Settings.load(consoleConfig(), ConsoleConfig.class, readerEnvironment()).listen());
-      WorkerConfig worker = WorkerConfig.load(workerConfig(), readerEnvironment());
+          url(
+              Settings.load(consoleConfig(), ConsoleConfig.class, workerAndConsoleEnvironment())
+                  .listen());
+      WorkerConfig worker = WorkerConfig.load(workerConfig(), workerAndConsoleEnvironment());
       requireKafkaLogin(worker.kafka().clientProperties(), workerConfig());
     } catch (SettingException e) {
       throw HooklineException.error(e.getMessage(), e);
@@ -228,7 +231,7 @@ public final class StackSettings {
     }
   }
 
-  /** Why the stack runs without Redis; empty if it has one. */
+  /** Returns why the stack runs without Redis, or empty if Redis is available. */
   Optional<String> redisUnavailableReason() {
     return redisUnavailableReason;
   }
@@ -277,8 +280,8 @@ public final class StackSettings {
     return context.conf("console.yaml");
   }
 
-  /** The environment with the addresses that conf/console.yaml and conf/worker.yaml refer to. */
-  Map<String, String> readerEnvironment() {
+  /** Returns the variables that conf/worker.yaml and conf/console.yaml refer to. */
+  Map<String, String> workerAndConsoleEnvironment() {
     Map<String, String> variables = new HashMap<>(context.environment());
     variables.putAll(environment());
     variables.put(portVariable("console"), Integer.toString(port("console")));
@@ -335,7 +338,7 @@ public final class StackSettings {
     return context.environment().getOrDefault("HOOKLINE_KAFKA_PREFIX", "");
   }
 
-  /** The file by which the commands find this stack. */
+  /** Returns the text of the installation file, which tells commands the stack's addresses. */
   String installationFile() {
     return """
         # The stack that runs here; the commands read it. Written by 'hookline up'.

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.hookline.cli.CliContext;
 import dev.hookline.cli.FailureLine;
 import dev.hookline.cli.LocalInstallation.LocalProcess;
+import dev.hookline.cli.Progress;
 import dev.hookline.cli.Terminal;
 import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.HooklineException;
@@ -34,16 +35,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Owns a running stack: starts it, restarts what dies, reports it to other commands by the state
- * file, and stops it in reverse order. Its processes are bound to this one: when it is killed, the
- * kernel kills them.
+ * Manages a running local stack. It starts the components, restarts those that die, publishes their
+ * state in the state file, and stops them in reverse order. If the supervisor's process is killed,
+ * the kernel kills all components too.
  */
 public final class Supervisor implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Supervisor.class);
 
   private static final Duration JOB_TIMEOUT = Duration.ofMinutes(5);
 
-  /** Allows for six components in sequence, each with 20 s for a graceful shutdown. */
+  /**
+   * How long to wait for another thread to stop the stack. Allows for six components in sequence,
+   * each with 20 s for a graceful shutdown.
+   */
   private static final Duration STOP_TIMEOUT = Duration.ofMinutes(3);
 
   private final StackDirectory home;
@@ -85,11 +89,12 @@ public final class Supervisor implements AutoCloseable {
    * stack stops on {@link #close}, or when this process gets SIGTERM or SIGINT.
    *
    * @param gatewayConfig the gateway's configuration file
-   * @param terminal gets the steps of the start and of the stop
+   * @param terminal receives progress messages while the stack starts and stops
    * @return the running stack; its job may have failed to run, see {@link #requireJob}
    * @throws HooklineException when another stack is up in the same data directory, or a component
-   *     does not start; then what was started is stopped
+   *     does not start; in that case the components that did start are stopped
    */
+  @SuppressWarnings("try") // the progress shows only the elapsed time
   public static Supervisor start(CliContext context, Path gatewayConfig, Terminal terminal) {
     StackSettings settings = StackSettings.of(context, gatewayConfig);
     StackDirectory home = new StackDirectory(context.home());
@@ -116,7 +121,7 @@ public final class Supervisor implements AutoCloseable {
       close(lock);
       throw e;
     }
-    try {
+    try (Progress unused = terminal.interactiveProgress("starting")) {
       supervisor.run();
       return supervisor;
     } catch (RuntimeException e) {
@@ -135,18 +140,20 @@ public final class Supervisor implements AutoCloseable {
 
   private void run() {
     Runtime.getRuntime().addShutdownHook(exitHook);
-    LocalJob localJob = new LocalJob(home);
+    LocalJobControl localJob = new LocalJobControl(home);
     boolean interrupted = localJob.release();
     boolean hadState = localJob.hasState();
     stack.start(installation);
-    // The migration cannot tell if Kafka has lost the job's offsets too.
+    // The migration detects a lost database by the job's offsets in Kafka. If Kafka has lost those
+    // too, only the job's checkpoints show that there was data.
     if (hadState && stack.createdDatabase()) {
       RecoveryState.DATABASE_LOST.store(installation.requireWriter());
     } else if (interrupted) {
       RecoveryState.UNFINISHED.store(installation.requireWriter());
     }
-    // The worker and the console must not see a lost database as an intact one.
-    stack.startReaders();
+    // Start these only now, so that the worker and the console do not mistake a lost database for
+    // an intact one.
+    stack.startJobWorkerAndConsole();
     synchronized (this) {
       if (closing.get()) {
         throw HooklineException.error("stopped while starting");
@@ -164,8 +171,8 @@ public final class Supervisor implements AutoCloseable {
   }
 
   /**
-   * Polls the job. The result is empty until the job runs, or has a failure that no restart can
-   * fix.
+   * Checks the job once. The result has no value while it is worth waiting longer. Otherwise its
+   * value is empty if the job is running, or describes a failure that no restart can fix.
    */
   private FlinkResult<Optional<String>> pollJob() {
     Optional<String> reason = jobProblem();
@@ -181,17 +188,17 @@ public final class Supervisor implements AutoCloseable {
     return job.value().isPresent() ? Optional.empty() : Optional.of(job.reason());
   }
 
-  /** The stack as the commands see it. */
+  /** Returns the stack's addresses and credentials, as its installation file describes them. */
   public Installation installation() {
     return installation;
   }
 
-  /** Flink's processes, to be killed or paused. */
+  /** Returns the Flink cluster, so that a caller can kill or pause its processes. */
   public FlinkCluster flink() {
     return stack.flink();
   }
 
-  /** ClickHouse's process, to be killed or paused. */
+  /** Returns the ClickHouse process, so that a caller can kill or pause it. */
   public ManagedService clickHouse() {
     return stack.clickHouse();
   }
@@ -201,7 +208,17 @@ public final class Supervisor implements AutoCloseable {
     return stack.processes();
   }
 
-  /** Returns this stack if its job ran after the start. Otherwise stops the stack, and throws. */
+  /** Kills a TaskManager on purpose. It is restarted like any process, but without a warning. */
+  public void killTaskManager(String resourceId) {
+    ManagedService taskManager = flink().taskManager(resourceId);
+    watchdog.expectDeath(taskManager.name());
+    taskManager.kill();
+  }
+
+  /**
+   * Returns this supervisor if the job came up during the start. Otherwise it stops the stack and
+   * throws.
+   */
   public Supervisor requireJob() {
     if (jobFailure.isPresent()) {
       close();
@@ -210,7 +227,10 @@ public final class Supervisor implements AutoCloseable {
     return this;
   }
 
-  /** Prints no further steps, so that the caller's last words stay on the screen. */
+  /**
+   * Stops printing progress messages, so that the caller's final output stays at the bottom of the
+   * screen.
+   */
   public void muteSteps() {
     stepOutput = step -> {};
   }
@@ -282,7 +302,7 @@ public final class Supervisor implements AutoCloseable {
       try {
         Runtime.getRuntime().removeShutdownHook(exitHook);
       } catch (IllegalStateException e) {
-        // this process is ending already: the hook finds the stack stopped
+        // The JVM is already shutting down, and the hook will find the stack stopped.
       }
     }
   }
@@ -298,7 +318,10 @@ public final class Supervisor implements AutoCloseable {
     }
   }
 
-  /** A full disk must not prevent the orderly stop. */
+  /**
+   * Updates the state file, but only logs a failure to write it, because a full disk must not
+   * prevent an orderly stop.
+   */
   private void updateWhileStopping(UnaryOperator<StackState> change) {
     try {
       update(change);
@@ -320,7 +343,7 @@ public final class Supervisor implements AutoCloseable {
 
   private String stateOf(ManagedService service) {
     if (watchdog.isStopped(service.name())) {
-      return LocalJob.STOPPED;
+      return LocalJobControl.STOPPED;
     }
     return service.isAlive() && !watchdog.isRestarting(service.name()) ? "up" : "restarting";
   }

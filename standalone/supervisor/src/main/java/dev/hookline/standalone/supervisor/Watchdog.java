@@ -12,11 +12,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
- * Restarts processes that die unexpectedly. The first restart is immediate. If it fails, it is
- * retried after 1, 2, 4 … 30 seconds, for as long as the stack is up. There is one thread per
- * process: a start waits until the process responds, which may need another process that died too.
+ * Restarts processes that die unexpectedly. The first restart is immediate, and a failed restart is
+ * retried indefinitely with an exponential backoff from 1 to 30 seconds. Each process has its own
+ * thread, because a restart waits until the process responds, which may depend on another process
+ * that has also died.
  */
 final class Watchdog implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Watchdog.class);
@@ -28,13 +30,14 @@ final class Watchdog implements AutoCloseable {
 
   private final Set<String> restarting = ConcurrentHashMap.newKeySet();
   private final Set<String> stopped = ConcurrentHashMap.newKeySet();
+  private final Set<String> expectedDeaths = ConcurrentHashMap.newKeySet();
   private final Predicate<String> mustStayStopped;
   private final Runnable onChange;
   private final ScheduledExecutorService threads;
   private volatile boolean stopping;
 
   /**
-   * Starts to watch.
+   * Starts watching the services.
    *
    * @param mustStayStopped whether the process with a given name must be killed and not restarted
    * @param onChange called when a process dies, is stopped, or is up again. If it throws, as on a
@@ -56,7 +59,7 @@ final class Watchdog implements AutoCloseable {
     }
   }
 
-  /** True from the death of a process until it is ready again. */
+  /** Returns whether a process has died and is not yet ready again. */
   boolean isRestarting(String name) {
     return restarting.contains(name);
   }
@@ -64,6 +67,11 @@ final class Watchdog implements AutoCloseable {
   /** Returns whether a process is being kept stopped. */
   boolean isStopped(String name) {
     return stopped.contains(name);
+  }
+
+  /** Announces that a process is about to be killed, so that its next restart logs no warning. */
+  void expectDeath(String name) {
+    expectedDeaths.add(name);
   }
 
   /** Stops watching. A restart in progress is abandoned. */
@@ -127,7 +135,7 @@ final class Watchdog implements AutoCloseable {
         restarting.add(service.name());
         report();
       } else if (restarting.add(service.name())) {
-        LOG.warn("{} died; restarting it", service.name());
+        LOG.atLevel(restartLevel()).log("{} died; restarting it", service.name());
         report();
       }
       if (!backoff.isZero() && System.nanoTime() - notBeforeNanos < 0) {
@@ -137,7 +145,8 @@ final class Watchdog implements AutoCloseable {
         service.restart();
         backoff = Duration.ZERO;
         restarting.remove(service.name());
-        LOG.warn("{} is up again (pid {})", service.name(), service.pid());
+        LOG.atLevel(restartLevel()).log("{} is up again (pid {})", service.name(), service.pid());
+        expectedDeaths.remove(service.name());
         report();
       } catch (RuntimeException e) {
         backoff = backoff.isZero() ? INITIAL_BACKOFF : capped(backoff.multipliedBy(2));
@@ -150,6 +159,10 @@ final class Watchdog implements AutoCloseable {
               e.getMessage());
         }
       }
+    }
+
+    private Level restartLevel() {
+      return expectedDeaths.contains(service.name()) ? Level.INFO : Level.WARN;
     }
 
     private void keepStopped() {

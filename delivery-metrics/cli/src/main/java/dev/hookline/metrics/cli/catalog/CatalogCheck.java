@@ -2,7 +2,7 @@ package dev.hookline.metrics.cli.catalog;
 
 import dev.hookline.config.NearestName;
 import dev.hookline.facts.catalog.Catalog;
-import dev.hookline.reports.panel.KnownNames;
+import dev.hookline.reports.panel.NameLookup;
 import dev.hookline.reports.setup.CatalogDocument;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -23,7 +23,7 @@ public final class CatalogCheck {
    * @return a line for each unknown account, repository, project or team, with the nearest known
    *     name
    */
-  public static List<String> warnings(CatalogDocument document, KnownNames names) {
+  public static List<String> warnings(CatalogDocument document, NameLookup names) {
     CatalogCheck checker = new CatalogCheck();
     Catalog catalog = document.catalog();
     String org = document.organisation();
@@ -65,7 +65,10 @@ public final class CatalogCheck {
     return checker.warnings;
   }
 
-  /** Case matters: Payments and payments would be two teams. */
+  /**
+   * Checks the teams of services and working hours. The comparison is case-sensitive, because
+   * Payments and payments would be two teams.
+   */
   private void checkTeamNames(Catalog catalog, Set<String> teamsWithMembers) {
     Set<String> known = new TreeSet<>(teamsWithMembers);
     known.addAll(catalog.teams().keySet());

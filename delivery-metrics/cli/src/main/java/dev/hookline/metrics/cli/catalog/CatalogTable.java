@@ -9,11 +9,17 @@ import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.reports.setup.CatalogDocument;
 
-/** Reads and writes the table {@code catalogs}. Only ClickHouse's writer may change it. */
-public record CatalogTable(Installation installation) {
-
+/** Reads and writes the {@code catalogs} table. Writing needs ClickHouse's writer user. */
+public final class CatalogTable {
   /** A catalog and its version. If no catalog was ever applied, it is empty and has version 0. */
   public record Stored(CatalogDocument document, long version) {}
+
+  private final Installation installation;
+
+  /** Creates the accessor without sending a query. */
+  public CatalogTable(Installation installation) {
+    this.installation = installation;
+  }
 
   /** Reads an organisation's catalog. */
   public Stored read(String org) {

@@ -21,8 +21,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Connects GitHub with a token and without webhooks. The worker imports, and the command shows its
- * progress.
+ * Connects GitHub with a token instead of webhooks. The worker then runs the import, while this
+ * class shows its progress.
  */
 final class TokenSetup {
 
@@ -72,7 +72,7 @@ final class TokenSetup {
           System.nanoTime() + timeout.toNanos(),
           Duration.ofSeconds(2),
           () -> {
-            progress.setStep(failure().orElseGet(() -> storedEvents() + " events are stored"));
+            progress.accept(failure().orElseGet(() -> storedEvents() + " events are stored"));
             return finished().isPresent();
           });
     }

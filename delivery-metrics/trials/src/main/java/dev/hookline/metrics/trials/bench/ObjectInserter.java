@@ -1,5 +1,6 @@
 package dev.hookline.metrics.trials.bench;
 
+import dev.hookline.cli.send.EventFactory;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.contract.EventIdentity;
 import dev.hookline.contract.WebhookRecord;
@@ -10,10 +11,12 @@ import dev.hookline.provider.NormalizedEvent;
 import dev.hookline.schema.objects.InsertBuffer;
 import dev.hookline.schema.objects.ObjectTable;
 import dev.hookline.simulator.organisation.Webhook;
-import dev.hookline.simulator.traffic.EventFactory;
 import java.util.Map;
 
-/** Inserts the objects of webhooks, without the job. Closing it inserts the last ones. */
+/**
+ * Inserts the objects of webhooks directly into ClickHouse, bypassing the job. Closing it flushes
+ * the remaining rows.
+ */
 final class ObjectInserter implements AutoCloseable {
 
   private final Map<ObjectType, ObjectTable> tables;

@@ -2,18 +2,21 @@ package dev.hookline.simulator.command;
 
 import dev.hookline.cli.CliPlugin;
 import dev.hookline.cli.CommandGroup;
+import dev.hookline.cli.send.GitHubExample;
+import dev.hookline.simulator.traffic.GitHubExampleReader;
 import java.util.List;
 import java.util.Map;
 
-/** Adds the commands that send simulated webhooks. */
+/** Adds the {@code demo} command, and provides the payloads for {@code send --examples}. */
 public final class SimulatorPlugin implements CliPlugin {
 
   @Override
   public Map<CommandGroup, List<Class<?>>> commands() {
-    return Map.of(
-        CommandGroup.RUN,
-        List.of(DemoCommand.class),
-        CommandGroup.INGEST,
-        List.of(SendCommand.class));
+    return Map.of(CommandGroup.RUN, List.of(DemoCommand.class));
+  }
+
+  @Override
+  public List<GitHubExample> gitHubExamples() {
+    return GitHubExampleReader.readAll();
   }
 }

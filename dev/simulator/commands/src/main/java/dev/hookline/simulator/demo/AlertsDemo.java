@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.hookline.cli.CliContext;
 import dev.hookline.cli.Terminal;
 import dev.hookline.cli.installation.Installation;
+import dev.hookline.cli.send.WebhookClient;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.gateway.OutgoingDelivery;
@@ -13,7 +14,6 @@ import dev.hookline.provider.github.GitHubProvider;
 import dev.hookline.simulator.organisation.Webhook;
 import dev.hookline.simulator.receiver.Receiver;
 import dev.hookline.simulator.traffic.Polling;
-import dev.hookline.simulator.traffic.WebhookClient;
 import dev.hookline.standalone.servers.FileTree;
 import dev.hookline.standalone.supervisor.StackDirectory;
 import dev.hookline.standalone.supervisor.StackSettings;
@@ -31,8 +31,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * Causes an alert, and kills the worker at the worst moment: the receiver has the request, and has
- * not responded.
+ * Demonstrates that an alert survives a crash of the worker. It triggers an alert, and kills the
+ * worker after the receiver has got the request but before it has responded.
  */
 public final class AlertsDemo implements AutoCloseable {
   private static final Duration TIMEOUT = Duration.ofMinutes(5);
@@ -78,9 +78,9 @@ public final class AlertsDemo implements AutoCloseable {
     variables.put(StackSettings.WITH, StackSettings.OUTBOX);
     variables.put("HOOKLINE_ALERT_URL", receiver.url());
     variables.put("HOOKLINE_ALERT_NETWORK", "private");
-    // The Pipeline page shows the texts of alerts only if people are visible.
+    // The Pipeline page shows the texts of alerts only if personal data is visible.
     variables.putIfAbsent("HOOKLINE_PEOPLE", "visible");
-    // A short timeout gives a short lease.
+    // A short timeout shortens the message's lease, so the new worker takes over sooner.
     variables.put("HOOKLINE_ALERT_TIMEOUT", "4s");
     return variables;
   }

@@ -6,6 +6,7 @@ import dev.hookline.audit.Audit;
 import dev.hookline.audit.AuditLog;
 import dev.hookline.audit.AuditReport;
 import dev.hookline.cli.CliContext;
+import dev.hookline.cli.Progress;
 import dev.hookline.cli.Terminal;
 import dev.hookline.cli.command.StoredEventsWait;
 import dev.hookline.cli.installation.Installation;
@@ -38,7 +39,10 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Sends deliveries, kills a TaskManager in a checkpoint, and checks that each is counted once. */
+/**
+ * Runs {@code hookline demo}, which sends simulated webhooks, kills a TaskManager during a
+ * checkpoint, and checks that each event is counted exactly once.
+ */
 public final class Demo {
 
   static final String ORG = AcmeHistory.ORG;
@@ -79,7 +83,10 @@ public final class Demo {
     this.events = events;
   }
 
-  /** Only sends and checks: starts and kills nothing. Returns the exit code. */
+  /**
+   * Runs the demo against an existing installation, without starting or killing any process, and
+   * returns the exit code.
+   */
   public int runOn(Installation installation) throws IOException, InterruptedException {
     DemoReport report = sendAndCheck(installation, null);
     DemoPrinter.proof(terminal, report);
@@ -99,8 +106,7 @@ public final class Demo {
     try (Supervisor stack = start(context, terminal)) {
       Installation installation = stack.installation();
       CheckpointKill kill =
-          new CheckpointKill(
-              stack.flink().rest(), stack.clickHouse(), id -> stack.flink().taskManager(id).kill());
+          new CheckpointKill(stack.flink().rest(), stack.clickHouse(), stack::killTaskManager);
       DemoReport report = sendAndCheck(installation, kill);
       plugin.awaitResults(installation, terminal);
       DemoPrinter.proof(terminal, report);
@@ -130,7 +136,10 @@ public final class Demo {
         .requireJob();
   }
 
-  /** Sends, audits, and compares the history with the rows. The kill is null for a remote stack. */
+  /**
+   * Sends the webhooks, runs the audit, and compares what was sent with the stored rows. {@code
+   * kill} is null for an existing installation.
+   */
   private DemoReport sendAndCheck(Installation installation, @Nullable CheckpointKill kill)
       throws IOException, InterruptedException {
     DemoWorkload workload = workload(installation);
@@ -167,7 +176,7 @@ public final class Demo {
 
   private DemoWorkload workload(Installation installation) throws InterruptedException {
     try (WebhookLog log = new WebhookLog(installation.kafka())) {
-      if (log.lag().records() > 0) { // as after an interrupted run
+      if (log.lag().records() > 0) { // happens after an interrupted run
         StoredEventsWait.run(installation, terminal);
       }
     }
@@ -185,7 +194,10 @@ public final class Demo {
         missing, events, secrets, installation.organisation(ORG, context.environment())::provider);
   }
 
-  /** A gateway with the user's own file lacks the demo's custom source. */
+  /**
+   * Returns whether the gateway is configured with the demo's custom source, which is not the case
+   * if it runs with the user's own settings file.
+   */
   private boolean hasShop(Installation installation) {
     return installation
         .organisation(ORG, context.environment())
@@ -202,11 +214,13 @@ public final class Demo {
     try (HistoryLog log = new HistoryLog(context.home().resolve("demo-history.jsonl"));
         Sender sender = new Sender(List.of(installation.gateway()), log);
         Traffic traffic =
-            new Traffic(sender, workload, workload.size(), /* perSecond= */ 0, MAX_IN_FLIGHT)) {
+            new Traffic(sender, workload, workload.size(), /* perSecond= */ 0, MAX_IN_FLIGHT);
+        Progress progress = terminal.interactiveProgress("sending")) {
       INVALID_REQUESTS.forEach(
           invalid -> sendInvalid(invalid, workload.invalid(invalid), sender, log));
       terminal.log("sending " + Cell.count(workload.size(), "webhook") + ", some of them twice");
-      traffic.start();
+      traffic.start(
+          done -> progress.accept(done + " of " + workload.size(), done, workload.size()));
       if (kill != null) {
 
         Polling.await("the first responses", RESPONSE_TIMEOUT)
@@ -256,16 +270,16 @@ public final class Demo {
     }
   }
 
-  /** Audits only this run, so that an old log does not slow down the demo. */
+  /**
+   * Audits only the records of this run, so that older records in Kafka do not slow down the demo.
+   */
   private AuditReport audit(Installation installation, Instant since) throws InterruptedException {
     terminal.log("comparing Kafka with ClickHouse, once the job has caught up");
-    AuditReport report =
-        new Audit(
-                installation.connections(),
-                Optional.of(since.truncatedTo(ChronoUnit.SECONDS)),
-                CATCH_UP_TIMEOUT,
-                step -> {})
-            .run();
+    AuditReport report;
+    try (Progress progress = terminal.interactiveProgress("audit")) {
+      Optional<Instant> from = Optional.of(since.truncatedTo(ChronoUnit.SECONDS));
+      report = new Audit(installation.connections(), from, CATCH_UP_TIMEOUT, progress).run();
+    }
     AuditLog.add(installation.writer(), report).ifPresent(terminal::log);
     return report;
   }

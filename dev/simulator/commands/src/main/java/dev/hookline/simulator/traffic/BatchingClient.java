@@ -1,5 +1,6 @@
 package dev.hookline.simulator.traffic;
 
+import dev.hookline.cli.send.WebhookClient;
 import dev.hookline.clients.gateway.DeliveryResponse;
 import dev.hookline.clients.gateway.Request;
 import java.io.ByteArrayOutputStream;
@@ -12,8 +13,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
 /**
- * Joins the {@link Sender#NDJSON} requests to one path into a batch, in random order. Each element
- * gets the response of its batch. Other requests are sent at once. Thread-safe.
+ * Combines {@link Sender#NDJSON} requests to the same path into one batch, in random order. Each of
+ * these requests completes with the response to its batch. Other requests are sent immediately.
+ * Thread-safe.
  */
 final class BatchingClient {
 
@@ -23,7 +25,10 @@ final class BatchingClient {
   private final Executor afterLinger;
   private final Map<String, Batch> openBatches = new HashMap<>();
 
-  /** Creates a client whose batches stay open until the executor runs their task. */
+  /**
+   * Creates a client that sends each batch once {@code afterLinger} runs the batch's task, so the
+   * executor's delay is the linger time.
+   */
   BatchingClient(WebhookClient client, Executor afterLinger) {
     this.client = client;
     this.afterLinger = afterLinger;

@@ -1,5 +1,6 @@
 package dev.hookline.simulator.traffic;
 
+import dev.hookline.cli.send.WebhookClient;
 import dev.hookline.clients.gateway.AttemptOutcome;
 import dev.hookline.clients.gateway.DeliveryResponse;
 import dev.hookline.clients.gateway.Request;
@@ -17,25 +18,26 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntPredicate;
 
 /**
- * Retries each delivery with backoff until it gets a final response: 2xx, or 4xx other than 408 and
- * 429. Attempts rotate over the gateways and are recorded in the history. Non-blocking and
- * thread-safe.
+ * Sends deliveries, and retries each with backoff until it gets a final response, which is a 2xx or
+ * a 4xx other than 408 and 429. Attempts go to the gateways in turn, and are recorded in a {@link
+ * HistoryLog}. Non-blocking and thread-safe.
  */
 public final class Sender implements AutoCloseable {
 
   /**
-   * Requests of this content type are sent in batches, so their headers must not sign the body.
-   * Each element has its own backoff, so a retry is grouped differently.
+   * The content type that marks a request as an element of a batch. Such a request cannot be
+   * authenticated by a signature of its body. Each element has its own backoff, so retries are
+   * regrouped into different batches.
    */
   public static final String NDJSON = "application/x-ndjson";
 
   private static final Executor AFTER_LINGER =
       CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS);
 
-  /** About 6 minutes. */
+  /** The maximum number of attempts per delivery, which amounts to about 6 minutes of retries. */
   private static final int MAX_ATTEMPTS = 160;
 
-  /** For requests that the gateway must reject. */
+  /** The maximum number of attempts for a request that the gateway is expected to refuse. */
   private static final int MAX_INVALID_ATTEMPTS = 5;
 
   private static final long MIN_BACKOFF_MILLIS = 200;
@@ -59,7 +61,7 @@ public final class Sender implements AutoCloseable {
   }
 
   /**
-   * Creates a sender with another timeout than GitHub has.
+   * Creates a sender with a custom timeout instead of GitHub's.
    *
    * @param timeout how long an attempt waits for its response
    */
@@ -75,7 +77,10 @@ public final class Sender implements AutoCloseable {
     this.timeout = timeout;
   }
 
-  /** Passes over a gateway whose number, from 1, fails the test, as a load balancer does. */
+  /**
+   * Makes the sender skip a gateway that fails the test, as a load balancer would. The test
+   * receives the gateway's number, starting at 1.
+   */
   public Sender rotatingOver(IntPredicate gatewayTest) {
     this.inRotation = gatewayTest;
     return this;
@@ -155,7 +160,7 @@ public final class Sender implements AutoCloseable {
         CompletableFuture.delayedExecutor(delay.toMillis(), TimeUnit.MILLISECONDS, Runnable::run));
   }
 
-  /** Starts no further attempt, and returns when every outcome is in the history. */
+  /** Stops retrying, and waits until the outcomes of all attempts in flight have been recorded. */
   @Override
   public void close() {
     closed = true;

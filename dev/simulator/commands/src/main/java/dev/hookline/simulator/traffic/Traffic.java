@@ -13,11 +13,13 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 
 /**
- * A stream of deliveries, at a rate or unthrottled. The order of use is {@link #start}, {@link
- * #stop} to end it early, {@link #awaitResponses}, {@link #close}.
+ * Sends a workload's deliveries through a {@link Sender}, either at a fixed rate or as fast as
+ * possible. Call {@link #start}, optionally {@link #stop} to end it early, then {@link
+ * #awaitResponses}, and finally {@link #close}.
  */
 public final class Traffic implements AutoCloseable {
 
@@ -34,12 +36,13 @@ public final class Traffic implements AutoCloseable {
   private final AtomicInteger finished = new AtomicInteger();
   private final Queue<CompletableFuture<Boolean>> sent = new ConcurrentLinkedQueue<>();
   private final Queue<Runnable> deferred = new ConcurrentLinkedQueue<>();
+  private volatile IntConsumer onFinished = count -> {};
 
   /**
-   * Creates the stream. Closing it also closes the sender.
+   * Creates the traffic without starting it. Closing it also closes the sender.
    *
-   * @param workload called from one thread
-   * @param perSecond 0 for unthrottled
+   * @param workload supplies the deliveries; it is called from a single thread
+   * @param perSecond the rate of new deliveries; 0 for no limit
    */
   public Traffic(
       Sender sender,
@@ -59,12 +62,18 @@ public final class Traffic implements AutoCloseable {
     producer.start();
   }
 
+  /** Starts, and passes each new value of {@link #finished} to the listener, from any thread. */
+  public void start(IntConsumer listener) {
+    onFinished = listener;
+    start();
+  }
+
   /** Returns how many deliveries have their final response or were abandoned. */
   public int finished() {
     return finished.get();
   }
 
-  /** Starts no new delivery. Deliveries in flight continue. */
+  /** Stops starting new deliveries, but lets those in flight continue. */
   public void stop() {
     stopped.countDown();
   }
@@ -142,7 +151,7 @@ public final class Traffic implements AutoCloseable {
   }
 
   private void add(CompletableFuture<Boolean> delivery) {
-    sent.add(delivery.whenComplete((any, error) -> finished.incrementAndGet()));
+    sent.add(delivery.whenComplete((any, error) -> onFinished.accept(finished.incrementAndGet())));
   }
 
   /**
@@ -168,7 +177,7 @@ public final class Traffic implements AutoCloseable {
     return Sender.after(delay).thenCompose(any -> sender.deliver(spec, request));
   }
 
-  /** Starts nothing more, and returns when every outcome is in the history. */
+  /** Stops sending, and waits until the outcomes of all attempts in flight have been recorded. */
   @Override
   public void close() {
     stop();

@@ -51,7 +51,7 @@ class DemoIT {
   private static Archive archive;
   private static ChildProcess process;
 
-  /** The demo stays up for the tests of its web page and of the commands. */
+  /** Runs the demo and leaves its stack up for the tests of the web page and the commands. */
   @BeforeAll
   static void runTheDemo() throws IOException {
     TestDirectories.empty(HOME);
@@ -113,6 +113,16 @@ class DemoIT {
   @Test
   void theArchiveHasOnlyTheProductAndIsNotWrittenTo() throws IOException {
     archive.assertCompleteAndUnchanged();
+  }
+
+  @Test
+  void neitherThePlannedKillNorAHealthyJobCausesAWarning() throws IOException {
+    assertThat(output()).doesNotContain("WARN  Watchdog");
+    // The kill and a slow machine cause justified warnings, so only the false ones are named.
+    for (String name : List.of("flink-jobmanager", "flink-tm-1", "flink-tm-2")) {
+      assertThat(Files.readString(HOME.resolve("logs/" + name + ".log")))
+          .doesNotContain("Not updating high watermark", "behind ClickHouse", "No tokens obtained");
+    }
   }
 
   @Test

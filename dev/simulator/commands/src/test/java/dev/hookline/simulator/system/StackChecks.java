@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
-/** The commands against the demo's stack. {@link DemoIT} runs these tests last. */
+/** Tests the commands against the demo's stack. {@link DemoIT} runs these tests last. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 abstract class StackChecks {
 
@@ -48,7 +48,10 @@ abstract class StackChecks {
     stack.awaitAllUp();
     List<ProcessHandle> processes = stack.processes();
 
-    assertThat(stack.succeed("up", "--detach", "--json").path("endpoints")).isNotEmpty();
+    CommandRun up = stack.run("up", "--detach", "--json");
+    assertThat(up.exitCode()).as("%s", up).isZero();
+    assertThat(up.json().path("endpoints")).isNotEmpty();
+    assertThat(up.err()).as("advice on the demo's tables").doesNotContain("hookline_own.demo_");
     assertThat(stack.processes()).containsExactlyInAnyOrderElementsOf(processes);
   }
 
@@ -86,7 +89,7 @@ abstract class StackChecks {
   }
 
   /**
-   * The terminal sends the signal to the whole process group. If the broker ended at once, the
+   * A terminal sends SIGINT to the whole process group. If that stopped the broker immediately, the
    * gateway could not finish its requests.
    */
   @Test
@@ -102,7 +105,7 @@ abstract class StackChecks {
         .containsSubsequence("stopping gateway", "stopping flink", "stopping kafka");
   }
 
-  /** The response to the first acknowledged attempt. */
+  /** Sends the body until the gateway acknowledges it, and returns that response. */
   private JsonNode acknowledged(Path body) {
     return await("the delivery to be acknowledged")
         .atMost(TIMEOUT)
@@ -128,8 +131,9 @@ abstract class StackChecks {
   }
 
   /**
-   * If Redis times out, the gateway accepts a duplicate with 202. The job drops it, so the row
-   * count stays the same.
+   * Sends the body again, and expects it to be reported as a duplicate. It retries a few times,
+   * because the gateway accepts a duplicate with 202 if Redis times out, in which case the job
+   * drops it.
    */
   private void detectsADuplicate(Path body) throws IOException {
     JsonNode copy = acknowledged(body);

@@ -2,6 +2,8 @@ package dev.hookline.simulator.traffic;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hookline.cli.send.FakeGateway;
+import dev.hookline.cli.send.WebhookClient;
 import dev.hookline.clients.gateway.Request;
 import java.time.Duration;
 import java.util.ArrayList;

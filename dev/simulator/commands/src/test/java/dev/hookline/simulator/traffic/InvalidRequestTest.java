@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.hookline.cli.send.WebhookClient;
 import dev.hookline.clients.gateway.OutgoingDelivery;
 import dev.hookline.clients.gateway.Request;
 import dev.hookline.config.Secret;
@@ -113,7 +114,8 @@ class InvalidRequestTest {
   void theGatewayRejectsEachInvalidRequestOfEachSourceAsDocumented(
       String source, InvalidRequest invalid) {
     Request bad = invalid.in(good(source), SECRET.reveal());
-    // The gateway reads the rest of a large body for 2 s only. A slower sender sees no response.
+    // The gateway drains an oversized body for only 2 s, so a slower sender sees no response and
+    // must retry.
     await(invalid + " of " + source)
         .atMost(Duration.ofSeconds(60))
         .until(() -> status(bad), status -> status != 0 && status == invalid.status());

@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.hookline.cli.send.FakeGateway;
+import dev.hookline.cli.send.FakeGateway.Answers;
+import dev.hookline.cli.send.SilentServer;
 import dev.hookline.clients.gateway.AttemptOutcome;
 import dev.hookline.clients.gateway.OutgoingDelivery;
 import dev.hookline.clients.gateway.Request;
 import dev.hookline.simulator.traffic.DeliverySpec.Expectation;
-import dev.hookline.simulator.traffic.FakeGateway.Answers;
 import dev.hookline.simulator.traffic.ScheduledDelivery.Repeat;
 import dev.hookline.simulator.traffic.ScheduledDelivery.Start;
 import java.io.IOException;
@@ -29,7 +31,9 @@ class TrafficTest {
 
   private static final Duration TIMEOUT = Duration.ofMinutes(4);
 
-  /** For tests that count attempts: a late response would add one. */
+  /**
+   * A long response timeout for tests that count attempts, where a timeout would add an attempt.
+   */
   private static final Duration RESPONSE_TIMEOUT = Duration.ofMinutes(2);
 
   private static final int AT_ONCE = 16;

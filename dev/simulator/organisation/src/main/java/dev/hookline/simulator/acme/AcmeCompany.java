@@ -15,13 +15,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The people, bots and services of the company, and their everyday work. */
+/**
+ * The simulated company, which has people, bots and services, and schedules their everyday work.
+ */
 final class AcmeCompany {
 
   private static final List<String> LIBRARIES =
       List.of("opentelemetry", "protobuf", "grpc", "sentry", "aws-sdk", "redis");
 
-  /** The services that share the library {@code libs/pricing}. */
+  /** The services that share the {@code libs/pricing} library. */
   private static final List<String> PRICING_USERS = List.of("cart", "checkout");
 
   final Scheduler scheduler;
@@ -81,12 +83,18 @@ final class AcmeCompany {
     return agents.get(0);
   }
 
-  /** Decides at random whether an optional step happens. Never true for the demo. */
+  /**
+   * Returns true with the given probability, to decide whether an optional step happens. It is
+   * always false with {@link Practices#DEMO}.
+   */
   boolean sometimes(double probability) {
     return practices.isVaried() && scheduler.chance(probability);
   }
 
-  /** Returns the name of a new branch. Only the demo, which merges every branch, reuses names. */
+  /**
+   * Returns the name for a new branch, made unique by a counter. The demo omits the counter,
+   * because it merges every branch and so can reuse names.
+   */
   String branchName(String name) {
     return practices.isVaried() ? name + "_" + ++branches : name;
   }
@@ -96,13 +104,16 @@ final class AcmeCompany {
     services().forEach(service -> scheduleWork(service, start, new ArrayList<>()));
   }
 
-  /** Starts one task in each interval, so that all quarters have a similar number of tasks. */
-  private void scheduleWork(AcmeService service, Instant from, List<Topic> unusedTopics) {
+  /**
+   * Starts one task at a random time in the next interval, and then schedules the interval after
+   * it. Fixed intervals give every quarter a similar number of tasks.
+   */
+  private void scheduleWork(AcmeService service, Instant from, List<WorkTopic> unusedTopics) {
     int seconds = (int) (Scheduler.WORKING_WEEK.toSeconds() / service.profile.tasksPerWeek());
     if (unusedTopics.isEmpty()) {
-      unusedTopics.addAll(Topic.allOf(service.profile));
+      unusedTopics.addAll(WorkTopic.allOf(service.profile));
     }
-    Topic topic = unusedTopics.remove(scheduler.randomInt(unusedTopics.size()));
+    WorkTopic topic = unusedTopics.remove(scheduler.randomInt(unusedTopics.size()));
     scheduler.at(
         Scheduler.plusWork(from, Duration.ofSeconds(scheduler.randomInt(seconds))),
         at -> startTask(service, topic, at));
@@ -111,7 +122,7 @@ final class AcmeCompany {
         next -> scheduleWork(service, next, unusedTopics));
   }
 
-  private void startTask(AcmeService service, Topic topic, Instant at) {
+  private void startTask(AcmeService service, WorkTopic topic, Instant at) {
     if (scheduler.chance(practices.botShare())) {
       updateLibrary(service, at);
       return;
@@ -138,7 +149,7 @@ final class AcmeCompany {
     long week = Duration.between(start, at).toDays() / 7;
     String title =
         "Bump %s from 2.%d.0 to 2.%d.0".formatted(scheduler.pick(LIBRARIES), week, week + 1);
-    Topic topic = new Topic("Task", title, List.of(title), "dependencies");
+    WorkTopic topic = new WorkTopic("Task", title, List.of(title), "dependencies");
     new WorkItem(topic, List.of(service), dependabot).start(at);
   }
 }

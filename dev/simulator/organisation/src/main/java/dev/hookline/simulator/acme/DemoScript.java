@@ -8,10 +8,13 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 
-/** The demo's teams, services, outages and story. */
+/** Sets up the demo's teams and services, and schedules its outages and the events of its story. */
 final class DemoScript {
 
-  /** Over half of the page's default period comes after this week, so the median changes. */
+  /**
+   * The week in which the main reviewer of {@code payments} leaves. More than half of the web
+   * page's default period lies after it, so that the median changes.
+   */
   private static final int LAST_WEEK_OF_REVIEWER = AcmeHistory.WEEKS - 11;
 
   private static final Map<String, String> TEAMS =
@@ -51,8 +54,9 @@ final class DemoScript {
       """;
 
   /**
-   * Week, service, recovery, cause, symptom, fix. Each of these services fails once in each
-   * quarter, so that no failure rate competes with the story.
+   * One outage per line, with the columns week, service, recovery, cause, symptom and fix. Each of
+   * these services fails once per quarter, so that no change in a failure rate distracts from the
+   * story.
    */
   private static final String OUTAGES =
       """
@@ -103,7 +107,10 @@ final class DemoScript {
     scheduler.at(morningOf(Integer.parseInt(cells[0]), 1 + scheduler.randomInt(3)), outage::start);
   }
 
-  /** Lets Priya, who reviews nearly all of payments, leave. Tomas has little time to take over. */
+  /**
+   * Schedules the demo's story: Priya, who reviews nearly all changes to {@code payments}, leaves,
+   * and the reviews become slow because her successor Tomas has little time.
+   */
   private void scheduleSlowReviews() {
     AcmeService payments = company.service("payments");
     User priya = payments.team.get(0);
@@ -135,7 +142,10 @@ final class DemoScript {
         services.get(0).team.get(0));
   }
 
-  /** Freezes a service for a stocktake, so that it is stalled on whichever day the demo runs. */
+  /**
+   * Schedules a deployment freeze of {@code warehouse} for a stocktake, so that the service appears
+   * stalled on whichever day the demo runs.
+   */
   private void scheduleFreeze(Duration beforeLastWeek) {
     AcmeService warehouse = company.service("warehouse");
     Instant from = morningOf(AcmeHistory.WEEKS - 1, 1);
@@ -149,7 +159,7 @@ final class DemoScript {
   }
 
   private void scheduleTicket(Instant at, String topic, List<AcmeService> services, User author) {
-    WorkItem item = new WorkItem(Topic.parse(topic, "settings"), services, author);
+    WorkItem item = new WorkItem(WorkTopic.parse(topic, "settings"), services, author);
     scheduler.at(at, item::createTicket);
     scheduler.afterWork(at, Duration.ofHours(2), item::start);
   }

@@ -15,7 +15,11 @@ import java.time.Instant;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 
-/** Events that must not distort the metrics. They have their own random numbers and ids. */
+/**
+ * Generates background events that the delivery metrics must ignore, such as housekeeping
+ * workflows, epics and an archived repository. It uses its own random numbers and id range, so that
+ * it does not change the rest of the history.
+ */
 final class Noise {
 
   private final SplittableRandom random = new SplittableRandom(1);
@@ -23,7 +27,10 @@ final class Noise {
   private final AcmeService service;
   private final User person;
 
-  /** Only this service gets further workflows, because each webhook makes the demo slower. */
+  /**
+   * Creates the noise for one service. Only that service gets additional workflows, because every
+   * webhook makes the demo slower.
+   */
   Noise(AcmeService service) {
     this.company = service.company;
     this.service = service;
@@ -57,7 +64,7 @@ final class Noise {
 
   private void planEpics(Instant at, Instant cleanup) {
     JiraProject project = company.organisation.jiraProject("PLAN");
-    for (String line : Topic.EPICS) {
+    for (String line : WorkTopic.EPICS) {
       String summary = line.substring(0, line.indexOf(" | "));
       JiraIssue epic = project.titledIssue(person, at, summary, "Epic", "Medium", null);
       at(at.plus(Duration.ofDays(1)), now -> epic.transition(person, now, JiraStatus.IN_PROGRESS));
@@ -67,7 +74,10 @@ final class Noise {
     }
   }
 
-  /** Deploys once, and later leaves an undeployed change, an open pull request and an open bug. */
+  /**
+   * Schedules a repository that deploys once, and is later archived with an undeployed change, an
+   * open pull request and an open bug.
+   */
   private void retireRepository(Instant at, Instant cleanup) {
     SimulatedRepository old = company.organisation.repository("old-shop");
     SimulatedPullRequest deployed = open(old, at, "Link to the new shop");
@@ -84,7 +94,10 @@ final class Noise {
 
   private SimulatedPullRequest open(SimulatedRepository repository, Instant at, String title) {
     return repository.pullRequest(
-        person, at, Topic.slug(title), repository.commit(person, at, "index.php").message(title));
+        person,
+        at,
+        WorkTopic.slug(title),
+        repository.commit(person, at, "index.php").message(title));
   }
 
   private void at(Instant at, Consumer<Instant> action) {

@@ -5,7 +5,7 @@ import dev.hookline.simulator.organisation.User;
 import java.time.Instant;
 import java.util.function.Consumer;
 
-/** A change that breaks production, the incident, and the recovery. */
+/** Simulates a change that breaks production, the resulting incident, and the recovery. */
 final class Outage {
 
   enum Recovery {
@@ -89,7 +89,7 @@ final class Outage {
   }
 
   private CodeChange change(String message) {
-    String branch = Topic.slug(message.split("\n", 2)[0]);
+    String branch = WorkTopic.slug(message.split("\n", 2)[0]);
     return new CodeChange(service, author, branch, service.profile.file("main"));
   }
 }

@@ -6,11 +6,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * The fixed properties of a service.
  *
- * @param repository the service's name, unless the service is in a monorepo
+ * @param repository the name of the repository, which equals the service's name unless the service
+ *     is in a monorepo
  * @param jiraProject null if the team uses GitHub's issues
  * @param language the extension of the service's files
  * @param deployHours working hours from a merge to the deployment
- * @param parts the components that the titles of tickets name
+ * @param parts the names of the service's components, which appear in ticket titles
  */
 record ServiceProfile(
     String name,
@@ -22,7 +23,10 @@ record ServiceProfile(
     int deployHours,
     List<String> parts) {
 
-  /** Parses the components in their order, as in {@code cart shop sales - go 2.5 3: list, form}. */
+  /**
+   * Parses a line that lists the record's components in order, such as {@code cart shop sales - go
+   * 2.5 3: list, form}. A dash means no Jira project.
+   */
   static ServiceProfile parse(String line) {
     String[] halves = line.split(": ", 2);
     String[] cells = halves[0].split(" ", -1);
@@ -44,6 +48,6 @@ record ServiceProfile(
   /** Returns the path of the file that implements a part. */
   String file(String part) {
     String directory = isInMonorepo() ? "apps/" + name + "/" : "src/";
-    return directory + Topic.slug(part) + "." + language;
+    return directory + WorkTopic.slug(part) + "." + language;
   }
 }

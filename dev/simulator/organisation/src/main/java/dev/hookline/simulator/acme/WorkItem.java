@@ -10,12 +10,14 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** The consecutive pull requests about one topic, and perhaps a ticket for them. */
+/**
+ * Simulates the work on one topic, which is a sequence of pull requests and optionally a ticket.
+ */
 final class WorkItem {
 
   private static final List<String> PRIORITIES = List.of("Medium", "High", "Low");
 
-  private final Topic topic;
+  private final WorkTopic topic;
   private final List<AcmeService> services;
   private final AcmeService service;
   private final Scheduler scheduler;
@@ -26,9 +28,10 @@ final class WorkItem {
   /**
    * Creates a work item that has not started.
    *
-   * @param services several if the work changes their shared library
+   * @param services the affected services; more than one if the work changes a library that they
+   *     share
    */
-  WorkItem(Topic topic, List<AcmeService> services, User author) {
+  WorkItem(WorkTopic topic, List<AcmeService> services, User author) {
     this.topic = topic;
     this.services = services;
     this.service = services.get(0);
@@ -61,7 +64,7 @@ final class WorkItem {
 
   private void startChange(Instant at, int index) {
     String message = topic.changes().get(index);
-    String branch = Topic.slug(message);
+    String branch = WorkTopic.slug(message);
     if (jiraIssue != null && scheduler.chance(0.65)) {
       message = jiraIssue.key() + ": " + message;
     } else if (jiraIssue != null) {
@@ -71,7 +74,7 @@ final class WorkItem {
     }
     String file =
         services.size() > 1
-            ? "libs/pricing/" + Topic.slug(topic.part()) + ".ts"
+            ? "libs/pricing/" + WorkTopic.slug(topic.part()) + ".ts"
             : service.profile.file(topic.part());
     new CodeChange(service, author.isBot() ? author : owner(), branch, file)
         .onReady(now -> changeIsReady(now, index))

@@ -3,8 +3,8 @@ package dev.hookline.simulator.organisation;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/** An issue at GitHub. */
-public final class SimulatedIssue extends Conversation {
+/** A simulated GitHub issue. */
+public final class SimulatedIssue extends IssueOrPullRequest {
 
   private final @Nullable String type;
 

@@ -5,15 +5,15 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A pull request at GitHub, from a branch of the same repository. */
-public final class SimulatedPullRequest extends Conversation {
+/** A simulated GitHub pull request from a branch of the same repository. */
+public final class SimulatedPullRequest extends IssueOrPullRequest {
 
   public enum MergeMethod {
-    /** The branch's commits and a merge commit. */
+    /** Adds the branch's commits and a merge commit to the base branch. */
     MERGE,
-    /** One new commit, authored at the merge. */
+    /** Adds a single new commit, whose author time is the time of the merge. */
     SQUASH,
-    /** A copy of each commit, with its author's time and a new id. */
+    /** Adds a copy of each commit, with the original author time and a new SHA. */
     REBASE
   }
 
@@ -42,7 +42,7 @@ public final class SimulatedPullRequest extends Conversation {
     this.commits = branch.commits;
   }
 
-  /** Sends the first webhook. */
+  /** Sends the {@code opened} webhook. */
   SimulatedPullRequest open(Instant at, String baseBranch, boolean isDraft) {
     draft = isDraft;
     branch.pullRequest = this;
@@ -53,12 +53,17 @@ public final class SimulatedPullRequest extends Conversation {
     return this;
   }
 
-  /** Returns the numeric id. The pull request's comments have an issue id instead. */
+  /**
+   * Returns the pull request's id, which differs from the issue id that its comment webhooks carry.
+   */
   public long id() {
     return id;
   }
 
-  /** Returns the commit on the base branch. Before the merge, that is a test merge on no branch. */
+  /**
+   * Returns the SHA of the merge commit. Before the merge, it is that of GitHub's test merge, which
+   * is on no branch.
+   */
   public String mergeCommitSha() {
     return mergeCommitSha;
   }
@@ -102,12 +107,15 @@ public final class SimulatedPullRequest extends Conversation {
     return review;
   }
 
-  /** Dismisses a review, which keeps its time. */
+  /** Dismisses a review, which keeps its original submission time. */
   public void dismiss(User who, Instant at, Review review) {
     sendReview(who, at, "dismissed", review, "dismissed");
   }
 
-  /** Comments on a line of the change. GitHub sends a review with the state commented as well. */
+  /**
+   * Adds a comment on a line of the diff. GitHub would also send a review with the state {@code
+   * commented}, which the caller must submit separately.
+   */
   public void reviewComment(User who, Instant at) {
     touch(at);
     reviewComments++;
@@ -133,7 +141,9 @@ public final class SimulatedPullRequest extends Conversation {
     repository.push(who, at, base, merged.toArray(SimulatedCommit[]::new));
   }
 
-  /** Reports a push to the branch. */
+  /**
+   * Sends the {@code synchronize} webhook after a push to the branch, if the pull request is open.
+   */
   void synchronize(User who, Instant at, String oldHead) {
     if (isOpen()) {
       change(who, at, "synchronize", "before", oldHead, "after", branch.head);
@@ -162,7 +172,10 @@ public final class SimulatedPullRequest extends Conversation {
     return common(issueId).put("draft", draft, "pull_request", links);
   }
 
-  /** Returns the object as review events have it: without {@code merged} and the sizes. */
+  /**
+   * Returns the pull request as it appears in review webhooks, which omit {@code merged} and the
+   * size of the change.
+   */
   private Json json() {
     return common(id)
         .put("draft", draft, "merged_at", mergedAt, "merge_commit_sha", mergeCommitSha)
@@ -196,7 +209,10 @@ public final class SimulatedPullRequest extends Conversation {
         .toArray(String[]::new);
   }
 
-  /** Returns the title with the number, and the body of the first commit's message. */
+  /**
+   * Returns the message of a squash commit, which is the title and number of the pull request
+   * followed by the body of its first commit's message.
+   */
   private String squashMessage() {
     String firstMessage = commits.get(0).message;
     int bodyStart = firstMessage.indexOf('\n');

@@ -32,10 +32,10 @@ import java.util.stream.Stream;
  * users and without a database. The migrations create the database.
  */
 public final class EmbeddedClickHouse extends ProcessService implements ClickHouseServer {
-  /** The user of the worker and of the commands that write. */
+  /** The ClickHouse user for the worker and for commands that write. */
   public static final String WRITER = "hookline_writer";
 
-  /** The user who only reads, and sees no payloads. */
+  /** The read-only ClickHouse user, which cannot see payloads. */
   public static final String ANALYST = "hookline_analyst";
 
   private static final String NAME = "clickhouse";
@@ -79,12 +79,12 @@ public final class EmbeddedClickHouse extends ProcessService implements ClickHou
    * Starts ClickHouse as a component of a stack, and waits until it responds. The users' grants
    * cover the database {@code hookline}. Downloads the engine if it is not in the cache.
    *
-   * @param port the port on 127.0.0.1; 0 for a free one, the same at every start
+   * @param port the port on 127.0.0.1; 0 to choose a free port, which later starts reuse
    * @param backups an absolute folder, or an http(s) URL of S3
-   * @param sync whether a part is on the disk before its insert is acknowledged
-   * @throws dev.hookline.standalone.servers.StandaloneException if it does not respond within 5
-   *     minutes
-   * @throws dev.hookline.standalone.servers.MissingPrerequisiteException on another platform than
+   * @param sync whether to sync a part to disk before acknowledging its insert
+   * @throws dev.hookline.standalone.servers.StandaloneException if it does not respond within
+   *     {@link #START_TIMEOUT}
+   * @throws dev.hookline.standalone.servers.MissingPrerequisiteException if the platform is not
    *     linux-x64, or if npm is needed and missing
    */
   public static EmbeddedClickHouse start(
@@ -103,8 +103,8 @@ public final class EmbeddedClickHouse extends ProcessService implements ClickHou
 
   /**
    * Starts ClickHouse on a free port for tests and benchmarks, which create databases of their own.
-   * The writer has all privileges, and the others have theirs on every database. So the analyst
-   * reads payloads. Inserts are not synced to the disk.
+   * The writer has all privileges, and the other users' grants apply to every database, which means
+   * that the analyst can read payloads here. Inserts are not synced to the disk.
    *
    * @param directory holds the data and the log; created if missing
    */
@@ -128,7 +128,10 @@ public final class EmbeddedClickHouse extends ProcessService implements ClickHou
             /* sync= */ false));
   }
 
-  /** The file that exists as long as a stack's ClickHouse has the database on its disk. */
+  /**
+   * Returns the metadata file of the {@code hookline} database. If it is missing, ClickHouse's data
+   * has been deleted or was never created.
+   */
   public static Path databaseFile(DataDirectory stack) {
     return stack.data(NAME).resolve("data/metadata/" + DATABASE + ".sql");
   }
@@ -143,7 +146,7 @@ public final class EmbeddedClickHouse extends ProcessService implements ClickHou
     return endpoint();
   }
 
-  /** The only folder or S3 URL where it can keep backups. */
+  /** Returns the only directory or S3 URL to which this server can write backups. */
   public String backupLocation() {
     return backups.location();
   }
@@ -163,12 +166,10 @@ public final class EmbeddedClickHouse extends ProcessService implements ClickHou
     return writerPassword();
   }
 
-  /** The writer's password. */
   public String writerPassword() {
     return passwordOf(Password.WRITER);
   }
 
-  /** The analyst's password. */
   public String analystPassword() {
     return passwordOf(Password.ANALYST);
   }
@@ -181,7 +182,7 @@ public final class EmbeddedClickHouse extends ProcessService implements ClickHou
   @Override
   protected ChildProcess launch() {
     writeConfiguration();
-    // A backup fails if the working directory was deleted.
+    // Run in "/", because a backup fails if the working directory has been deleted.
     return ChildProcess.builder(NAME, command())
         .workingDirectory(Path.of("/"))
         .log(log())
@@ -195,7 +196,7 @@ public final class EmbeddedClickHouse extends ProcessService implements ClickHou
       started.awaitReady("a response from " + httpUrl() + "/ping", this::ping, START_TIMEOUT);
     } catch (StandaloneException e) {
       if (started.isAlive()
-          || !DerivedTableData.discard(directory.resolve("data"), DATABASE + "_own")) {
+          || !DerivedTableCleanup.discard(directory.resolve("data"), DATABASE + "_own")) {
         throw e;
       }
       begin();
@@ -205,7 +206,7 @@ public final class EmbeddedClickHouse extends ProcessService implements ClickHou
   private void writeConfiguration() {
     String users = UsersXml.statements(forTests ? "*" : DATABASE, this::passwordOf);
     if (forTests) {
-      // A REVOKE needs the name of a database.
+      // Drop the REVOKE statements, because they need a database name instead of "*".
       users =
           users.replace("*_own", "*").replaceAll("(?m)^REVOKE [^;]+;", "")
               + "GRANT ALL ON *.* TO "
@@ -227,7 +228,10 @@ public final class EmbeddedClickHouse extends ProcessService implements ClickHou
     Template.write("clickhouse/workloads.sql", Map.of(), conf.resolve("workloads.sql"));
   }
 
-  /** Returns the bytes for all queries of the analyst. Kafka and Flink share the machine. */
+  /**
+   * Returns the memory limit in bytes for all of the analyst's queries together. It is at most a
+   * quarter of the machine's memory, because Kafka and Flink run there too.
+   */
   static long maxAnalystMemory() {
     long machine =
         ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize();
@@ -235,7 +239,8 @@ public final class EmbeddedClickHouse extends ProcessService implements ClickHou
   }
 
   private List<String> command() {
-    // The engine can read its own environment, so it inherits no variable with a secret.
+    // Start with an empty environment, because the engine can read its own environment and must not
+    // find secrets there.
     List<String> command = new ArrayList<>(List.of("env", "-i", "TZ=UTC", "LC_ALL=C.UTF-8"));
     command.addAll(host.command(List.of(Jvm.installedJava().toString())));
     command.addAll(Jvm.options());

@@ -12,7 +12,7 @@
   <!-- Each refresh of a derived table drops its old copy. By default, that copy stays on the disk for 8 minutes. -->
   <database_atomic_delay_before_drop_table_sec>0</database_atomic_delay_before_drop_table_sec>
 
-  <!-- A part is on the disk before its insert is acknowledged, and before a merge removes its sources. -->
+  <!-- Sync each part to disk before its insert is acknowledged, and before a merge removes its source parts. -->
   <merge_tree>
     <fsync_after_insert>{{sync}}</fsync_after_insert>
     <fsync_part_directory>{{sync}}</fsync_part_directory>
@@ -26,7 +26,7 @@
   </access_control_improvements>
 
   <!-- No web page may reach the server through a browser.
-       The first matching rule applies. The Host rule prevents DNS rebinding, which needs a name. -->
+       The first matching rule applies. The Host rule prevents DNS rebinding by accepting only IP addresses and localhost. -->
   <http_handlers>
     <rule>
       <headers><Origin>regex:.+</Origin></headers>

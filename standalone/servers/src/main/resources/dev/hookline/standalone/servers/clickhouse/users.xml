@@ -4,7 +4,7 @@
     <default>
       <!-- See workloads.sql. -->
       <workload>unlimited</workload>
-      <!-- A server's defaults, where the library has others. -->
+      <!-- Restore a ClickHouse server's defaults where those of the library differ. -->
       <implicit_select>0</implicit_select>
       <allow_introspection_functions>0</allow_introspection_functions>
     </default>

@@ -1,0 +1,56 @@
+package dev.hookline.chaos.checker;
+
+import dev.hookline.chaos.checker.TableContents.EventRow;
+import dev.hookline.clients.gateway.AttemptOutcome;
+import dev.hookline.simulator.traffic.Attempt;
+import dev.hookline.simulator.traffic.DeliverySpec;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Checks a row's times against the history. The row must have been received during an attempt that
+ * can have delivered it. Its hour and lateness follow from the time of receipt. Senders and
+ * gateways share a clock, except during a {@link WrongClock}.
+ */
+final class RowTimeCheck {
+
+  /**
+   * How long after the sender's timeout a paused gateway may still read the request. It covers a
+   * pause of up to 20 s, plus a margin for a slow machine.
+   */
+  private static final long MAX_READ_DELAY_MILLIS = 60_000;
+
+  private RowTimeCheck() {}
+
+  /** Returns a message for each error. {@code attempts} are all attempts of the row's identity. */
+  static List<String> errors(DeliverySpec spec, List<Attempt> attempts, EventRow row) {
+    List<String> errors = new ArrayList<>();
+    long received = row.receivedAtMillis();
+    long eventTime = EventHours.eventTime(spec, received);
+    if (row.eventTimeMillis() != eventTime) {
+      errors.add("event_time is " + time(row.eventTimeMillis()) + "; expected " + time(eventTime));
+    }
+    if (row.late() != EventHours.isLate(spec, received)) {
+      errors.add(
+          "late is %s, but it happened %s and was received %s"
+              .formatted(row.late(), time(eventTime), time(received)));
+    }
+    List<Attempt> possible =
+        attempts.stream().filter(attempt -> attempt.outcome() != AttemptOutcome.FAIL).toList();
+    // NothingInvented reports a row without any possible attempt.
+    if (!possible.isEmpty() && possible.stream().noneMatch(attempt -> covers(attempt, received))) {
+      errors.add("received at " + received + ", when no attempt was in flight: " + possible);
+    }
+    return errors;
+  }
+
+  private static boolean covers(Attempt attempt, long received) {
+    long grace = attempt.outcome() == AttemptOutcome.UNKNOWN ? MAX_READ_DELAY_MILLIS : 0;
+    return received >= attempt.startMillis() && received <= attempt.endMillis() + grace;
+  }
+
+  private static Instant time(long millis) {
+    return Instant.ofEpochMilli(millis);
+  }
+}

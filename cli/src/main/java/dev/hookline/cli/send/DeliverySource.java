@@ -1,0 +1,118 @@
+package dev.hookline.cli.send;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.hookline.cli.CliPlugin;
+import dev.hookline.clients.HooklineException;
+import dev.hookline.clients.gateway.OutgoingDelivery;
+import dev.hookline.contract.ContentType;
+import dev.hookline.contract.EventIdentity;
+import dev.hookline.provider.Provider;
+import dev.hookline.provider.custom.CustomSources;
+import dev.hookline.provider.github.GitHubProvider;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** Creates deliveries from a file or from GitHub's public examples. */
+final class DeliverySource {
+
+  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final Duration EVENT_AGE = Duration.ofMinutes(1);
+  private static final String HOOK_ID = "1";
+
+  private final Provider provider;
+  private final String org;
+  private final boolean keepTimes;
+
+  /**
+   * Creates a source of deliveries for one organisation and one provider.
+   *
+   * @param keepTimes whether to send each body unchanged; if false, its timestamps are shifted so
+   *     that the event is one minute old
+   */
+  DeliverySource(Provider provider, String org, boolean keepTimes) {
+    this.provider = provider;
+    this.org = org;
+    this.keepTimes = keepTimes;
+  }
+
+  /**
+   * Creates a delivery whose body is the file. If {@code eventType} is null, the type is read from
+   * the body.
+   */
+  OutgoingDelivery file(Path file, @Nullable String eventType, String deliveryId)
+      throws IOException {
+    if (!Files.isRegularFile(file)) {
+      throw HooklineException.error("--body must name a file; got " + file);
+    }
+    byte[] body = Files.readAllBytes(file);
+    return delivery(body, eventType == null ? eventTypeIn(body) : eventType, deliveryId);
+  }
+
+  /** Creates a delivery for each example payload that a {@link CliPlugin} provides. */
+  List<OutgoingDelivery> examples() {
+    if (!provider.name().equals(GitHubProvider.NAME)) {
+      throw HooklineException.error("--examples are GitHub's: use --source github");
+    }
+    List<GitHubExample> examples =
+        CliPlugin.all().stream().flatMap(plugin -> plugin.gitHubExamples().stream()).toList();
+    if (examples.isEmpty()) {
+      throw HooklineException.error(
+          "--examples needs GitHub's example payloads, which this image does not contain; send a"
+              + " file with --body, or run 'docker compose run --rm simulator send'");
+    }
+    List<OutgoingDelivery> deliveries = new ArrayList<>();
+    for (GitHubExample example : examples) {
+      byte[] body = example.json().getBytes(UTF_8);
+      deliveries.add(delivery(body, example.eventType(), UUID.randomUUID().toString()));
+    }
+    return deliveries;
+  }
+
+  private String eventTypeIn(byte[] body) {
+    Optional<String> field = provider.eventTypeField();
+    if (field.isEmpty()) {
+      throw HooklineException.error(
+          "--event is missing: the bodies of " + provider.name() + " do not name their event type");
+    }
+    try {
+      return JSON.readTree(body).at("/" + field.get().replace('.', '/')).asText("unknown");
+    } catch (IOException e) {
+      // An invalid body is sent too. The gateway's response says what is wrong.
+      return "unknown";
+    }
+  }
+
+  private OutgoingDelivery delivery(byte[] body, String eventType, String deliveryId) {
+    byte[] sentBody =
+        keepTimes || CustomSources.isCustom(provider.name())
+            ? body
+            : withRecentTimes(body, eventType);
+    return new OutgoingDelivery(
+        provider, org, eventType, deliveryId, HOOK_ID, ContentType.JSON.wireName(), sentBody);
+  }
+
+  /**
+   * Shifts the body's timestamps so that its event is one minute old. Returns the body unchanged if
+   * it cannot be normalized.
+   */
+  private byte[] withRecentTimes(byte[] body, String eventType) {
+    Instant wanted = Instant.now().minus(EVENT_AGE).truncatedTo(ChronoUnit.SECONDS);
+    EventIdentity identity = new EventIdentity(org, provider.name(), "any");
+    return EventFactory.normalize(EventFactory.record(identity, eventType, body, wanted), 0)
+        .map(
+            event ->
+                TimestampShifter.shift(body, Duration.between(event.time().eventTime(), wanted)))
+        .orElse(body);
+  }
+}

@@ -1,0 +1,217 @@
+package dev.hookline.cli.send;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import dev.hookline.cli.CliContext;
+import dev.hookline.cli.Progress;
+import dev.hookline.cli.Terminal;
+import dev.hookline.cli.command.InstallationOption;
+import dev.hookline.cli.installation.Installation;
+import dev.hookline.clients.HooklineException;
+import dev.hookline.clients.gateway.DeliveryResponse;
+import dev.hookline.clients.gateway.OutgoingDelivery;
+import dev.hookline.contract.EventIdentity;
+import dev.hookline.panels.SourceSummary;
+import dev.hookline.provider.Provider;
+import dev.hookline.provider.custom.CustomProvider;
+import dev.hookline.provider.custom.CustomSources;
+import dev.hookline.secrets.OrganisationConfig;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ArgGroup;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code hookline send}. */
+@Command(
+    name = "send",
+    description = "Send signed webhooks to the gateway, as a provider would.",
+    footer = {
+      "",
+      "The timestamps in a body are shifted so that its event happened a minute ago, unless you pass"
+          + " --keep-times or --delivery. The body of a custom source is never changed.",
+      "Exit code 0: all webhooks were acknowledged; 1: one was refused; 2: one got no response."
+    },
+    mixinStandardHelpOptions = true)
+public final class SendCommand implements Callable<Integer> {
+
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  /**
+   * The number of unanswered requests after which {@code --examples} gives up, if the gateway has
+   * not responded to any request.
+   */
+  private static final int MAX_INITIAL_FAILURES = 10;
+
+  private final CliContext context;
+
+  @Mixin private InstallationOption installationOption;
+
+  @Option(
+      names = "--source",
+      required = true,
+      description = "The provider: github, jira, stripe, or any other source of the gateway.")
+  private String source;
+
+  @Option(
+      names = "--org",
+      defaultValue = "acme",
+      description = "The organisation; ${DEFAULT-VALUE} by default.")
+  private String org;
+
+  @ArgGroup(multiplicity = "1")
+  private Bodies bodies;
+
+  /** The mutually exclusive options that select what to send. */
+  static final class Bodies {
+    @Option(names = "--body", paramLabel = "FILE", description = "Send this file.")
+    private @Nullable Path file;
+
+    @Option(names = "--examples", description = "Send all of GitHub's public examples.")
+    private boolean examples;
+  }
+
+  @Option(
+      names = "--event",
+      description =
+          "The event type, such as pull_request. Required for senders that put the type in"
+              + " a header.")
+  private @Nullable String event;
+
+  @Option(
+      names = "--delivery",
+      description =
+          "The delivery's id; a new UUID by default. Implies --keep-times, so that a second run sends"
+              + " the same bytes.")
+  private @Nullable String deliveryId;
+
+  @Option(names = "--keep-times", description = "Leave the times in the body as they are.")
+  private boolean keepTimes;
+
+  @Option(names = "--json", description = "Print one JSON object.")
+  private boolean json;
+
+  SendCommand(CliContext context) {
+    this.context = context;
+  }
+
+  @Override
+  public Integer call() throws IOException {
+    Terminal terminal = context.terminal(json);
+    if (!EventIdentity.isOrg(org)) {
+      throw HooklineException.error(
+          "--org must be 1 to 64 characters of a-z, 0-9, _ and -, starting with a letter or digit; got '"
+              + org
+              + "'");
+    }
+    Installation installation = installationOption.load(context);
+    Provider provider = provider(installation.organisation(org, context.environment()));
+    String secret = installation.webhookSecret(org, provider.name(), context.environment());
+    DeliverySource deliveries = new DeliverySource(provider, org, keepTimes || deliveryId != null);
+    WebhookClient client = new WebhookClient(installation.gateway());
+    Function<OutgoingDelivery, DeliveryResponse> send =
+        delivery -> client.send(delivery.request(secret)).join();
+    if (bodies.examples) {
+      return sendAll(terminal, deliveries.examples(), send);
+    }
+    String id = deliveryId == null ? UUID.randomUUID().toString() : deliveryId;
+    OutgoingDelivery delivery = deliveries.file(bodies.file, event, id);
+    return report(terminal, delivery, send.apply(delivery));
+  }
+
+  /**
+   * Resolves {@code --source}. As in {@code hookline connect}, the {@code custom-} prefix may be
+   * omitted.
+   */
+  private Provider provider(OrganisationConfig organisation) {
+    return organisation
+        .provider(source)
+        .or(() -> organisation.provider(CustomSources.PREFIX + source))
+        .orElseThrow(
+            () ->
+                HooklineException.error(
+                    "--source '%s' is unknown to the organisation %s; %s"
+                        .formatted(source, org, OrganisationConfig.knownSources())));
+  }
+
+  private static int report(
+      Terminal terminal, OutgoingDelivery delivery, DeliveryResponse response) {
+    JsonNode body = body(response);
+    String outcome = ResponseCounts.outcome(response);
+    boolean isBatch =
+        delivery.provider() instanceof CustomProvider custom
+            && custom.description().each().isPresent();
+    String identity =
+        isBatch
+            ? delivery.org() + ":" + delivery.source()
+            : body.path("identity").asText(delivery.identity().toString());
+    String elements =
+        body.has("duplicates")
+            ? ": %s accepted, %s duplicates".formatted(body.get("accepted"), body.get("duplicates"))
+            : "";
+    String status = response.isMissing() ? "" : " (" + response.status() + ")";
+    String reason = response.isAcknowledged() ? "" : ": " + ResponseCounts.reason(response);
+    terminal.print(outcome + status + " " + identity + elements + reason);
+    if (body.has("missing_ids")) {
+      terminal.log("warning: " + SourceSummary.missingIds(body.get("missing_ids").asLong()));
+    }
+    if (body.has("unreadable_times")) {
+      terminal.log(
+          "warning: " + SourceSummary.unreadableTimes(body.get("unreadable_times").asLong()));
+    }
+    ObjectNode result = JSON.createObjectNode();
+    result.put("status", response.status());
+    result.put("outcome", outcome);
+    result.put("delivery_id", delivery.deliveryId());
+    result.put("identity", identity);
+    result.set("body", body);
+    terminal.result(result);
+    ResponseCounts counts = new ResponseCounts();
+    counts.add(delivery, response);
+    return counts.exitCode();
+  }
+
+  private static int sendAll(
+      Terminal terminal,
+      List<OutgoingDelivery> deliveries,
+      Function<OutgoingDelivery, DeliveryResponse> send) {
+    ResponseCounts counts = new ResponseCounts();
+    try (Progress progress = terminal.progress("sending")) {
+      while (counts.sent() < deliveries.size()
+          && !counts.hasNoResponseAfter(MAX_INITIAL_FAILURES)) {
+        OutgoingDelivery delivery = deliveries.get(counts.sent());
+        counts.add(delivery, send.apply(delivery));
+        progress.accept(
+            counts.sent() + " of " + deliveries.size(), counts.sent(), deliveries.size());
+      }
+    }
+    terminal.print("sent " + counts.sent() + ", responses " + counts.byStatus());
+    counts.failures().forEach(terminal::log);
+    int skipped = deliveries.size() - counts.sent();
+    if (skipped > 0) {
+      terminal.log(
+          "the gateway does not respond, so %d deliveries were not sent; run 'hookline status'"
+              .formatted(skipped));
+    }
+    terminal.result(counts.toJson().put("left_out", skipped));
+    return counts.exitCode();
+  }
+
+  /** Returns the response's body as JSON, or as a text node if it is not JSON. */
+  private static JsonNode body(DeliveryResponse response) {
+    try {
+      return JSON.readTree(response.body());
+    } catch (JsonProcessingException e) {
+      return TextNode.valueOf(response.body());
+    }
+  }
+}

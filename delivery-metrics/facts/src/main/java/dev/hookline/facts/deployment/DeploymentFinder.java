@@ -1,0 +1,123 @@
+package dev.hookline.facts.deployment;
+
+import dev.hookline.facts.catalog.Catalog;
+import dev.hookline.facts.graph.History;
+import dev.hookline.model.DeploymentReport;
+import dev.hookline.model.FluxReportIds;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Finds the deployments of a repository by applying the catalog's {@code deployments} rules. It
+ * delegates each kind of rule to a class such as {@link WorkflowDeployments}.
+ */
+final class DeploymentFinder {
+  private record Key(String method, String id, String environment) {}
+
+  private final Catalog catalog;
+  private final List<Catalog.Rule> rules;
+  private final List<Catalog.Service> services;
+  private final History history;
+  private final EnvironmentClassifier environments;
+
+  /**
+   * Creates a finder for one repository.
+   *
+   * @param services the catalog's services whose code or manifests are in the repository
+   */
+  DeploymentFinder(
+      Catalog catalog, List<Catalog.Rule> rules, List<Catalog.Service> services, History history) {
+    this.catalog = catalog;
+    this.rules = rules;
+    this.services = services;
+    this.history = history;
+    this.environments = new EnvironmentClassifier(catalog.production(), services);
+  }
+
+  /**
+   * Returns the deployments in the order of their success.
+   *
+   * @param reports the API's reports about the repository; they are not part of the result
+   */
+  List<Deployment> find(List<DeploymentReport> reports) {
+    RollbackWorkflows rollbacks = new RollbackWorkflows(catalog.rollbackWorkflows(), history);
+    List<Deployment> deployments = new ArrayList<>();
+    for (Catalog.Rule rule : rules) {
+      for (Deployment deployment : apply(rule).toList()) {
+        deployments.add(deployment);
+        rollbacks.add(rule, deployment);
+      }
+    }
+    if (rules.stream().map(Catalog.Rule::by).distinct().count() < rules.size()) {
+      // Two rules of one kind may find the same deployment. The earlier success counts.
+      Set<Key> seen = new HashSet<>();
+      deployments.sort(Comparator.comparing(Deployment::liveAt));
+      deployments.removeIf(
+          found -> !seen.add(new Key(found.method(), found.id(), found.environment())));
+    }
+    if (countsTagsOfClone(reports)) {
+      deployments.addAll(CloneDeployments.find(history, services, deployments));
+    }
+    deployments.sort(Deployment.ORDER);
+    rollbacks.restoreCommits(deployments);
+    return deployments;
+  }
+
+  /** Converts a report from the API or from Flux into a deployment. */
+  Deployment fromReport(DeploymentReport report, String commit, boolean isRepositoryGuessed) {
+    return new Deployment(
+        report.origin().source(),
+        FluxReportIds.isFromFlux(report) ? "flux" : "api",
+        report.id(),
+        report.environment(),
+        environments.decide(report.environment()),
+        new Deployment.Code(
+            history.graph().expand(commit),
+            "",
+            "",
+            List.of(),
+            /* isGuess= */ false,
+            isRepositoryGuessed),
+        report.at(),
+        report.status().equals("success")
+            ? Deployment.Progress.success(report.at())
+            : new Deployment.Progress(report.status(), List.of(), List.of(report.at())),
+        report.url(),
+        "deployment:" + report.id());
+  }
+
+  private Stream<Deployment> apply(Catalog.Rule rule) {
+    ProductionStatus production = environments.decide(rule);
+    return switch (rule.by()) {
+      case DEPLOYMENT_STATUS ->
+          history
+              .flow()
+              .declareOnce(
+                  List.of(rule, services),
+                  () ->
+                      StatusDeployments.find(history, rule, environments, catalog.deployingJobs()))
+              .get()
+              .stream();
+      case WORKFLOW -> new WorkflowDeployments(history.repository(), rule, production).find();
+      case RELEASE -> new TagDeployments(history, rule, production, services).findReleases();
+      case TAG -> new TagDeployments(history, rule, production, services).findTags();
+      case MERGE -> new MergeDeployments(history, rule, production).find();
+    };
+  }
+
+  /**
+   * Returns whether the tags of an imported clone count as deployments. They do unless the catalog
+   * has a tag rule, a service is deployed from a manifest repository, or a successful production
+   * deployment was reported.
+   */
+  private boolean countsTagsOfClone(List<DeploymentReport> reports) {
+    return !history.git().isEmpty()
+        && rules.stream().noneMatch(rule -> rule.by() == Catalog.By.TAG)
+        && services.stream().allMatch(service -> service.deployedFrom() == null)
+        && reports.stream().noneMatch(report -> fromReport(report, "", false).isLive());
+  }
+}

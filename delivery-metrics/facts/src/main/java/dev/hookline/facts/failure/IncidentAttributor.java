@@ -1,0 +1,195 @@
+package dev.hookline.facts.failure;
+
+import dev.hookline.facts.catalog.Catalog;
+import dev.hookline.facts.catalog.Correction;
+import dev.hookline.facts.deployment.Deployment;
+import dev.hookline.facts.deployment.Rollout;
+import dev.hookline.facts.deployment.RolloutHistory;
+import dev.hookline.facts.graph.Timeline;
+import dev.hookline.facts.row.IncidentFact;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Attributes each incident to the rollout that caused it. A correction in the catalog takes
+ * precedence. Otherwise the cause is the deployment that the incident names, or else the last
+ * rollout of the incident's services within the incident window.
+ */
+public final class IncidentAttributor {
+
+  /**
+   * An incident's cause, or why it has none.
+   *
+   * @param correction the reason of the correction that decided; null if the rules decided
+   */
+  private record Verdict(
+      @Nullable Cause cause, @Nullable String whyNot, @Nullable String correction) {
+
+    static Verdict withoutCause(String whyNot) {
+      return new Verdict(null, whyNot, null);
+    }
+
+    static Verdict withoutCause(Correction correction) {
+      return new Verdict(null, correction.whyNot(), correction.why());
+    }
+  }
+
+  private final List<RolloutHistory> allRollouts;
+  private final Catalog.Incidents rules;
+  private final CorrectionLookup corrections;
+  private final Map<RolloutHistory, Map<String, Rollout>> byDeploymentId = new HashMap<>();
+  private final Map<Rollout, List<IncidentCandidate>> incidentsByRollout = new HashMap<>();
+
+  /** Creates an attributor for the rollouts of all services in a scope. */
+  public IncidentAttributor(
+      List<RolloutHistory> allRollouts, Catalog.Incidents rules, CorrectionLookup corrections) {
+    this.allRollouts = allRollouts;
+    this.rules = rules;
+    this.corrections = corrections;
+  }
+
+  /**
+   * Attributes an incident to the rollout that caused it, if any, remembers the result, and returns
+   * the incident's row.
+   */
+  public IncidentFact attach(String org, IncidentCandidate reported) {
+    Correction correction = corrections.of(reported);
+    IncidentCandidate incident = correction == null ? reported : reported.withTimesOf(correction);
+    List<RolloutHistory> suspects = rolloutsOf(incident.suspects());
+    List<String> suspectNames =
+        suspects.stream().map(suspect -> suspect.service().name()).distinct().sorted().toList();
+    Verdict verdict = judge(incident, suspects, correction);
+    Cause cause = verdict.cause();
+    String service = suspectNames.size() == 1 ? suspectNames.get(0) : null;
+    if (cause != null) {
+      incidentsByRollout
+          .computeIfAbsent(cause.rollout(), unused -> new ArrayList<>())
+          .add(incident);
+      service = cause.service().name();
+    }
+    return new IncidentFact(
+        org,
+        incident.ids(),
+        incident.title(),
+        suspectNames,
+        service,
+        incident.openedAt(),
+        incident.resolvedAt(),
+        cause == null ? IncidentFact.CausedBy.NONE : columnsOf(cause),
+        cause != null,
+        verdict.whyNot(),
+        correction != null && correction.keepsCause() ? correction.why() : verdict.correction());
+  }
+
+  /**
+   * Returns when any of the suspected services next rolled out after the given time, or {@link
+   * Instant#MAX}.
+   */
+  public Instant nextRollout(Suspects suspects, Instant time) {
+    Instant next = Instant.MAX;
+    for (RolloutHistory rollouts : rolloutsOf(suspects)) {
+      int index = Timeline.countUntil(rollouts.all(), Rollout::at, time);
+      if (index < rollouts.all().size()) {
+        next = Timeline.min(next, rollouts.all().get(index).at());
+      }
+    }
+    return next;
+  }
+
+  private List<RolloutHistory> rolloutsOf(Suspects suspects) {
+    return allRollouts.stream().filter(rollouts -> suspects.include(rollouts.service())).toList();
+  }
+
+  List<IncidentCandidate> incidentsOf(Rollout rollout) {
+    return incidentsByRollout.getOrDefault(rollout, List.of());
+  }
+
+  private Verdict judge(
+      IncidentCandidate incident, List<RolloutHistory> suspects, @Nullable Correction correction) {
+    Verdict verdict =
+        correction == null || correction.keepsCause()
+            ? byRules(incident, suspects)
+            : byCorrection(correction);
+    Cause cause = verdict.cause();
+    Correction clearing = cause == null ? null : corrections.clearing(cause.rollout());
+    return clearing == null ? verdict : Verdict.withoutCause(clearing);
+  }
+
+  private Verdict byCorrection(Correction correction) {
+    Cause cause = corrections.causeIn(correction);
+    return cause == null
+        ? Verdict.withoutCause(correction)
+        : new Verdict(cause, null, correction.why());
+  }
+
+  private Verdict byRules(IncidentCandidate incident, List<RolloutHistory> suspects) {
+    if (incident.whyNot() != null) {
+      return Verdict.withoutCause(incident.whyNot());
+    }
+    if (rules.external().matchesAny(incident.words())) {
+      return Verdict.withoutCause("external");
+    }
+    if (suspects.isEmpty() && incident.suspects().isAmbiguous()) {
+      return Verdict.withoutCause("name fits several services");
+    }
+    if (suspects.isEmpty()) {
+      return Verdict.withoutCause(
+          incident.isIssue() ? "project has no service" : "no deployed service of this name");
+    }
+    Cause cause = namedOrLastRollout(incident, suspects);
+    if (cause == null) {
+      return Verdict.withoutCause("no production deployment before it");
+    }
+    boolean isLate = cause.rollout().at().plus(rules.window()).isBefore(incident.openedAt());
+    return isLate && cause.linkMethod().equals(Cause.BY_TIME)
+        ? Verdict.withoutCause("no deployment within the incident window")
+        : new Verdict(cause, null, null);
+  }
+
+  /**
+   * Returns the rollout that the incident names, or else the last rollout before the incident,
+   * ignoring the incident window. Returns null if there is neither.
+   */
+  private @Nullable Cause namedOrLastRollout(
+      IncidentCandidate incident, List<RolloutHistory> suspects) {
+    Cause last = null;
+    for (RolloutHistory suspect : suspects) {
+      Rollout named = rolloutWithId(suspect, incident.namedDeployment());
+      if (named != null) {
+        return new Cause(suspect.service(), named, Cause.BY_NAME);
+      }
+      int count = Timeline.countUntil(suspect.all(), Rollout::at, incident.openedAt());
+      Rollout rollout = count == 0 ? null : suspect.all().get(count - 1);
+      if (rollout != null && (last == null || rollout.at().isAfter(last.rollout().at()))) {
+        last = new Cause(suspect.service(), rollout, Cause.BY_TIME);
+      }
+    }
+    return last;
+  }
+
+  private @Nullable Rollout rolloutWithId(RolloutHistory rollouts, String id) {
+    if (id.isEmpty()) {
+      return null;
+    }
+    Map<String, Rollout> byId = byDeploymentId.computeIfAbsent(rollouts, unused -> new HashMap<>());
+    if (byId.isEmpty()) {
+      rollouts
+          .successes()
+          .forEach(success -> byId.putIfAbsent(success.deployment().id(), success.rollout()));
+    }
+    return byId.get(id);
+  }
+
+  private static IncidentFact.CausedBy columnsOf(Cause cause) {
+    Deployment deployment = cause.rollout().first();
+    return new IncidentFact.CausedBy(
+        deployment.id(),
+        deployment.source(),
+        cause.service().keyOf(deployment),
+        cause.linkMethod());
+  }
+}

@@ -1,0 +1,139 @@
+package dev.hookline.importer.github;
+
+import static dev.hookline.reconciler.api.ApiFields.isBefore;
+import static dev.hookline.reconciler.api.ApiFields.text;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.hookline.importer.MissingEventSender;
+import dev.hookline.importer.host.RepositoryStep;
+import dev.hookline.reconciler.api.ApiException;
+import dev.hookline.reconciler.api.GitHubApi;
+import java.time.Instant;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * The context of one import step for a GitHub repository. It sends the repository's API requests,
+ * and adds the repository's fields to each emitted event.
+ */
+final class GitHubRepositoryStep implements RepositoryStep {
+  /** The HTTP status that GitHub returns for a page beyond its pagination limit. */
+  private static final int TOO_MANY_PAGES = 422;
+
+  private final GitHubApi api;
+  private final JsonNode repository;
+  private final Instant start;
+  private final MissingEventSender events;
+  private final PullRequestSummaries pullRequests;
+
+  GitHubRepositoryStep(
+      GitHubApi api,
+      JsonNode repository,
+      Instant start,
+      MissingEventSender events,
+      PullRequestSummaries pullRequests) {
+    this.api = api;
+    this.repository = repository;
+    this.start = start;
+    this.events = events;
+    this.pullRequests = pullRequests;
+  }
+
+  GitHubApi api() {
+    return api;
+  }
+
+  /** Returns the repository as the API describes it now. */
+  JsonNode repository() {
+    return repository;
+  }
+
+  @Override
+  public Instant start() {
+    return start;
+  }
+
+  @Override
+  public MissingEventSender events() {
+    return events;
+  }
+
+  /** Returns the pull requests of the repository that this import has read so far. */
+  PullRequestSummaries pullRequests() {
+    return pullRequests;
+  }
+
+  /**
+   * Returns whether a pull request or an issue was created before the start of the import. The
+   * repository-wide comment lists then lack its older comments.
+   */
+  boolean isOlderThanStart(JsonNode conversation) {
+    return isBefore(conversation, "/created_at", start);
+  }
+
+  /** Returns whether the repository was pushed to in the period that this step reads. */
+  boolean wasPushed() {
+    return !isBefore(repository, "/pushed_at", since());
+  }
+
+  @Override
+  public String name() {
+    return text(repository, "/full_name");
+  }
+
+  @Override
+  public String defaultBranch() {
+    return text(repository, "/default_branch");
+  }
+
+  String path(String suffix) {
+    return api.repository(name()) + suffix;
+  }
+
+  Stream<JsonNode> list(String suffix) {
+    return api.list(path(suffix));
+  }
+
+  /**
+   * Imports each item of a list. Failed items are reported as skipped, and so is the rest of a list
+   * that GitHub truncates.
+   */
+  @Override
+  public void forEach(String kind, Stream<? extends JsonNode> items, Consumer<JsonNode> action) {
+    try {
+      RepositoryStep.super.forEach(kind, items, action);
+    } catch (ApiException e) {
+      if (e.status() != TOO_MANY_PAGES) {
+        throw e;
+      }
+      step().skip("each further " + kind, e.getMessage());
+    }
+  }
+
+  /** Returns the number at the end of an address such as {@code issue_url}. */
+  static String number(JsonNode item, String pointer) {
+    String url = text(item, pointer);
+    return url.substring(url.lastIndexOf('/') + 1);
+  }
+
+  /** Adds the fields that every webhook has, and emits the event. */
+  void emit(String eventType, Instant at, JsonNode sender, ObjectNode payload) {
+    ObjectNode repositoryFields = payload.putObject("repository");
+    for (String field :
+        List.of("id", "name", "full_name", "private", "html_url", "default_branch")) {
+      repositoryFields.set(field, repository.get(field));
+    }
+    if (repository.path("archived").asBoolean()) {
+      repositoryFields.put("archived", true);
+    }
+    if (eventType.equals("push")) {
+      repositoryFields.put("pushed_at", at.getEpochSecond());
+    }
+    if (!sender.isMissingNode()) {
+      payload.set("sender", sender);
+    }
+    events.emit(eventType, at, payload);
+  }
+}

@@ -1,0 +1,128 @@
+package dev.hookline.reports.panel;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.panels.OrganisationReader;
+import dev.hookline.panels.ParameterException;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** Looks up the organisations, repositories, teams, services and accounts that occur in events. */
+public final class NameLookup {
+
+  /**
+   * Selects the current name and the id of each repository, the same name that the facts use. If
+   * several imported clones share a name, the lowest id wins.
+   */
+  private static final String REPOSITORIES =
+      """
+      SELECT name, repo_id FROM (
+          SELECT source, repo_id, name, version FROM repositories FINAL WHERE org = {org:String}
+          ORDER BY version DESC, name DESC LIMIT 1 BY source, repo_id)
+      WHERE source <> 'git' OR lowerUTF8(name) NOT IN (
+          SELECT lowerUTF8(name) FROM repositories
+          WHERE org = {org:String} AND source NOT IN ('git', 'jira'))
+      ORDER BY if(source = 'git', repo_id, 0) DESC, version
+      """;
+
+  private final ClickHouseClient clickhouse;
+
+  public NameLookup(ClickHouseClient clickhouse) {
+    this.clickhouse = clickhouse;
+  }
+
+  /** Returns the organisations that have an event. */
+  public Set<String> organisations() {
+    return new OrganisationReader(clickhouse).withEvents();
+  }
+
+  /** Returns the only organisation, or throws a {@link ParameterException}. */
+  public String onlyOrganisation() {
+    return new OrganisationReader(clickhouse).only();
+  }
+
+  /**
+   * Maps repository names and Jira project keys to their ids. If two repositories share a name, the
+   * newer one wins. An imported clone is omitted if a provider's repository has, or once had, the
+   * same name.
+   */
+  public Map<String, Long> repositories(String org) {
+    Map<String, Long> repositories = new TreeMap<>();
+    for (JsonNode row : clickhouse.query(Sql.of(REPOSITORIES).bind("org", org)).path("data")) {
+      repositories.put(row.get("name").asText(), row.get("repo_id").asLong());
+    }
+    return repositories;
+  }
+
+  /** Returns the current and former names of all repositories and Jira projects. */
+  public Set<String> repositoryNames(String org) {
+    return names(
+        Sql.of("SELECT DISTINCT name FROM repositories WHERE org = {org:String}").bind("org", org));
+  }
+
+  /**
+   * Returns the full name and the id of a repository.
+   *
+   * @param name may lack the owner if only one repository matches
+   * @throws ParameterException if the name is unknown
+   */
+  Map.Entry<String, Long> repository(String org, String name) {
+    Map<String, Long> ids = repositories(org);
+    List<String> matches = ids.keySet().stream().filter(full -> full.endsWith("/" + name)).toList();
+    String fullName =
+        matches.size() == 1 && !ids.containsKey(name)
+            ? matches.get(0)
+            : ParameterException.requireKnown("repo", name, ids.keySet());
+    return Map.entry(fullName, ids.get(fullName));
+  }
+
+  /** Returns the teams that have members or own a service, and "no team" if there is any team. */
+  public Set<String> teams(String org) {
+    Set<String> teams = subjects(org, "team");
+    if (!teams.isEmpty()) {
+      teams.add(PanelFilter.NO_TEAM);
+    }
+    return teams;
+  }
+
+  /** Returns the teams with past or present members, as the provider or the catalog names them. */
+  public Set<String> teamsWithMembers(String org) {
+    return names(
+        Sql.of("SELECT DISTINCT team FROM v_team_memberships WHERE org = {org:String}")
+            .bind("org", org));
+  }
+
+  /** Returns the services that have a repository, a Jira project or a deployment. */
+  public Set<String> services(String org) {
+    return subjects(org, "service");
+  }
+
+  private Set<String> subjects(String org, String kind) {
+    String query =
+        "SELECT name FROM internal_subjects WHERE org = {org:String} AND kind = {kind:String}";
+    return names(Sql.of(query).bind("org", org).bind("kind", kind));
+  }
+
+  /**
+   * Returns all names by which an account can be referred to: its logins, such as {@code
+   * github:ada}, and its id, such as {@code github:7}.
+   */
+  public Set<String> accounts(String org) {
+    String query =
+        """
+        SELECT concat(source, ':', arrayJoin([login, account_id])) FROM accounts WHERE org = {org:String}
+        """;
+    return names(Sql.of(query).bind("org", org));
+  }
+
+  /** Runs a query that selects one column, and returns its sorted values. */
+  public Set<String> names(Sql query) {
+    Set<String> names = new TreeSet<>();
+    clickhouse.query(query).path("data").forEach(row -> names.add(row.elements().next().asText()));
+    return names;
+  }
+}

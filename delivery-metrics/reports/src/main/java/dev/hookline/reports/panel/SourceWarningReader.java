@@ -1,0 +1,93 @@
+package dev.hookline.reports.panel;
+
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.panels.Cell;
+import dev.hookline.panels.ResultRow;
+import dev.hookline.reports.panel.WarningReader.Warning;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Finds warnings about unreliable source data: accounts that behave like bots, reported deployments
+ * with a doubtful commit or repository, and truncated pushes.
+ */
+final class SourceWarningReader {
+  private static final String FILTER =
+      """
+      org = {org:String}, repo_id = {repo_id:UInt64}, team = {team:String}, service = {service:String},
+      `from` = {from:DateTime64(3, 'UTC')}, `to` = {to:DateTime64(3, 'UTC')}""";
+
+  private final ClickHouseClient clickhouse;
+  private final PanelFilter filter;
+
+  SourceWarningReader(ClickHouseClient clickhouse, PanelFilter filter) {
+    this.clickhouse = clickhouse;
+    this.filter = filter;
+  }
+
+  List<Warning> ofDelivery() {
+    ResultRow candidates = row("SELECT * FROM internal_warning_candidates(%s)");
+    List<Warning> warnings = new ArrayList<>();
+    if (candidates.isTrue("has_reports")) {
+      addReports(warnings, row("SELECT * FROM internal_reported_deployments(%s)"));
+    }
+    if (candidates.isTrue("has_fast_author")) {
+      ResultRow row = row("SELECT sum(selected) AS n FROM internal_robots(role = 'author', %s)");
+      String text = "An account that behaves like a robot made %s.";
+      warnings.addAll(warning(row.number("n"), "change", "Lead time", text, "robots"));
+    }
+    if (candidates.isTrue("has_gitea")) {
+      ResultRow row = row("SELECT sum(changes) AS n FROM internal_truncated_changes(%s)");
+      String text = "Gitea left out commits of %s, which a token lets Hookline fetch.";
+      warnings.addAll(warning(row.number("n"), "change", "Lead time", text, "pushes"));
+    }
+    return warnings;
+  }
+
+  private static void addReports(List<Warning> warnings, ResultRow row) {
+    String noun = "deployment";
+    String all = "All DORA metrics";
+    String text =
+        "The commits of %s seem to belong to a repository of manifests, not to that of the code.";
+    warnings.addAll(warning(row.number("of_manifests"), noun, all, text, "repositories"));
+    text = "The repository of %s is a guess, and may hold only manifests.";
+    warnings.addAll(warning(row.number("guessed"), noun, "Lead time", text, "repositories"));
+    text =
+        "No commit is known for %s, so rollbacks are missed and each cluster counts as a separate deployment.";
+    warnings.addAll(warning(row.number("without_commit"), noun, all, text, ""));
+    text =
+        "The first event that Flux sends for a service counts as a deployment, so %s may be older than shown.";
+    warnings.addAll(warning(row.number("first_events"), noun, "Deployment frequency", text, ""));
+  }
+
+  List<Warning> ofReviews() {
+    ResultRow row = row("SELECT sum(selected) AS n FROM internal_robots(role = 'reviewer', %s)");
+    String text = "An account that behaves like a robot gave %s.";
+    return warning(row.number("n"), "first review", "Review times", text, "robots");
+  }
+
+  /**
+   * Returns a note for the Teams table about deployments that contained changes of several teams;
+   * empty if there are none.
+   */
+  List<String> teamNotes() {
+    long count =
+        row("SELECT sum(deployments) AS n FROM internal_mixed_deployments(%s)").number("n");
+    String text = "%s had changes of several teams, and counted only for the team with the most.";
+    return count == 0 ? List.of() : List.of(text.formatted(Cell.count(count, "deployment")));
+  }
+
+  /**
+   * Returns a list with one warning, or an empty list if the count is 0. The template's {@code %s}
+   * is replaced by the count and its noun.
+   */
+  static List<Warning> warning(
+      long count, String noun, String metrics, String template, String setupList) {
+    String text = template.formatted(Cell.count(count, noun));
+    return count == 0 ? List.of() : List.of(new Warning(metrics, text, setupList));
+  }
+
+  private ResultRow row(String query) {
+    return ResultRow.query(clickhouse, filter.bind(query.formatted(FILTER))).get(0);
+  }
+}

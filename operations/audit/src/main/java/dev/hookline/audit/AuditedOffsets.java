@@ -1,0 +1,80 @@
+package dev.hookline.audit;
+
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.clients.kafka.OffsetRanges;
+import dev.hookline.clients.kafka.OffsetRanges.Range;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * The Kafka offsets up to which audits have passed. They are read from the {@code audits} table
+ * each time, so restoring ClickHouse from a backup also restores the offsets that match its rows.
+ *
+ * @param topicId empty if no audit has passed
+ * @param ends the offset after the last audited record, by partition
+ * @param completeUntil the time before which every record is audited; the epoch if no audit has
+ *     passed, or if the stored time is in the future
+ */
+record AuditedOffsets(String topicId, Map<Integer, Long> ends, Instant completeUntil) {
+
+  private static final String NEWEST =
+      """
+      SELECT topic_id, if(audits.complete_until > now64(3), toDateTime64(0, 3, 'UTC'), audits.complete_until) AS complete_until,
+          JSONExtract(report, 'to_offsets', 'Map(String, Int64)') AS ends
+      FROM audits WHERE audited_at = (
+          SELECT argMax(audited_at, (started_at, complete_until))
+          FROM audits WHERE complete_until IS NOT NULL) AND audits.complete_until IS NOT NULL""";
+
+  static AuditedOffsets read(ClickHouseClient clickHouse) {
+    List<AuditedOffsets> found = clickHouse.list(Sql.of(NEWEST), AuditedOffsets.class);
+    return found.isEmpty() ? new AuditedOffsets("", Map.of(), Instant.EPOCH) : found.get(0);
+  }
+
+  /**
+   * Returns the offsets to audit next.
+   *
+   * @param log the offset ranges that Kafka currently retains
+   * @param committed the job's committed offsets; later records are left out
+   * @param maxRecords the maximum number of records, which is divided equally among the partitions
+   */
+  OffsetRanges next(OffsetRanges log, Map<Integer, Long> committed, long maxRecords) {
+    long share = Math.max(1, maxRecords / log.ranges().size());
+    Map<Integer, Range> ranges = new TreeMap<>(log.ranges());
+    ranges.replaceAll(
+        (partition, all) -> {
+          long from = Math.max(all.from(), end(log, partition));
+          long to =
+              Math.min(
+                  from + Math.min(all.to() - from, share), committed.getOrDefault(partition, 0L));
+          return new Range(from, Math.max(from, to));
+        });
+    return new OffsetRanges(log.topicId(), ranges);
+  }
+
+  /**
+   * Returns whether the given ranges continue the audited offsets without a gap. There is a gap if
+   * Kafka deleted records before they were audited.
+   */
+  boolean isContinuedBy(OffsetRanges offsets) {
+    return (topicId.isEmpty() || isIn(offsets))
+        && offsets.ranges().entrySet().stream()
+            .allMatch(range -> range.getValue().from() <= end(offsets, range.getKey()));
+  }
+
+  private long end(OffsetRanges log, int partition) {
+    return isIn(log) ? ends.getOrDefault(partition, 0L) : 0;
+  }
+
+  /**
+   * Returns whether the audited offsets are still valid, which they are not if the topic was
+   * recreated or truncated.
+   */
+  private boolean isIn(OffsetRanges log) {
+    return topicId.equals(log.topicId())
+        && log.ranges().entrySet().stream()
+            .allMatch(range -> ends.getOrDefault(range.getKey(), 0L) <= range.getValue().to());
+  }
+}

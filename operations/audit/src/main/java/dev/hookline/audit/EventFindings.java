@@ -1,0 +1,57 @@
+package dev.hookline.audit;
+
+/**
+ * The counts that an {@link AuditComparison} produces.
+ *
+ * @param accepted distinct identities in the topic; each undecodable record counts as one identity
+ * @param rejected records in rejected_events, except for expired windows. A record that repeats an
+ *     identity with a different body is included, although that identity has a row
+ * @param late rows that are marked as late
+ * @param rows rows after deduplication
+ * @param lost identities in the log with neither a row nor a reject
+ * @param invented rows whose identity is not in the log
+ * @param duplicates identities with more than one row
+ * @param payloadMismatch physical rows whose content hash differs from that of their record
+ * @param physicalDuplicates physical rows beyond the first of each identity
+ * @param expired events that were not late, but whose hourly window the job had already discarded
+ */
+public record EventFindings(
+    long accepted,
+    long rejected,
+    long late,
+    long rows,
+    long lost,
+    long invented,
+    long duplicates,
+    long payloadMismatch,
+    long physicalDuplicates,
+    long expired) {
+
+  EventFindings withLost(long events) {
+    return new EventFindings(
+        accepted,
+        rejected,
+        late,
+        rows,
+        events,
+        invented,
+        duplicates,
+        payloadMismatch,
+        physicalDuplicates,
+        expired);
+  }
+
+  EventFindings plus(EventFindings other) {
+    return new EventFindings(
+        accepted + other.accepted,
+        rejected + other.rejected,
+        late + other.late,
+        rows + other.rows,
+        lost + other.lost,
+        invented + other.invented,
+        duplicates + other.duplicates,
+        payloadMismatch + other.payloadMismatch,
+        physicalDuplicates + other.physicalDuplicates,
+        expired + other.expired);
+  }
+}

@@ -1,0 +1,119 @@
+package dev.hookline.audit;
+
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.clients.kafka.OffsetRanges;
+import dev.hookline.clients.kafka.OffsetRanges.Range;
+import dev.hookline.clients.kafka.WebhookLog;
+import dev.hookline.contract.Headers;
+import dev.hookline.provider.json.Text;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.header.Header;
+
+/**
+ * Finds the stored events and rejects whose records Kafka has lost through log truncation. The log
+ * then either ends before their offsets, or has different records at those offsets.
+ */
+public final class TruncatedRowFinder {
+
+  /**
+   * The SQL expression for {@link Row#hash}. It uses only columns that an erasure never changes.
+   */
+  public static final String HASH_SQL =
+      "hex(sipHash64(topic_id, kafka_partition, kafka_offset, event_id, received_at, payload_size))";
+
+  private static final String ROWS =
+      """
+      SELECT ${hash} AS hash, kafka_offset AS offset, false AS is_reject,
+          concat(org, ':', source, ':', event_id) AS key, received_at, 0 AS size
+      FROM normalized_events WHERE ${in_range}
+      UNION ALL
+      SELECT ${hash}, kafka_offset, true, event_id, received_at, payload_size
+      FROM rejected_events WHERE ${in_range}""";
+
+  /**
+   * A stored event or reject.
+   *
+   * @param key the Kafka key of an event's record; for a reject, only the event id in that key
+   * @param receivedAt the epoch if it is unknown
+   * @param size the size of the record's value; 0 if it is unknown
+   */
+  public record Row(
+      String hash, long offset, boolean isReject, String key, Instant receivedAt, long size) {
+
+    private boolean belongsTo(ConsumerRecord<byte[], byte[]> record) {
+      String recordKey = record.key() == null ? "" : Text.ofUtf8(record.key());
+      return (isReject ? recordKey.contains(key) : recordKey.equals(key))
+          && (size == 0 || size == record.serializedValueSize())
+          && (!hasTime() || receivedAt.toEpochMilli() == receivedMillis(record));
+    }
+
+    private boolean isOlderThan(ConsumerRecord<byte[], byte[]> record) {
+      return hasTime() && receivedAt.toEpochMilli() < receivedMillis(record);
+    }
+
+    private boolean hasTime() {
+      return receivedAt.isAfter(Instant.EPOCH);
+    }
+  }
+
+  private TruncatedRowFinder() {}
+
+  /**
+   * Returns the rows of one partition whose records Kafka has lost, sorted by offset. It holds all
+   * rows of the range in memory.
+   *
+   * @param topic the topic's id and current offsets
+   * @param range must not begin before the log, but may end after it
+   */
+  public static List<Row> find(
+      ClickHouseClient clickHouse, WebhookLog log, OffsetRanges topic, int partition, Range range) {
+    OffsetRanges offsets = new OffsetRanges(topic.topicId(), Map.of(partition, range));
+    Sql sql = Sql.of(ROWS).with("hash", HASH_SQL).with("in_range", offsets.containsSql());
+    Map<Long, List<Row>> byOffset =
+        clickHouse.list(sql.bindAll(offsets.parameters()), Row.class).stream()
+            .collect(Collectors.groupingBy(Row::offset));
+    long end = Math.min(range.to(), topic.ranges().get(partition).to());
+    if (range.from() < end) {
+      log.read(
+          new OffsetRanges(Map.of(partition, new Range(range.from(), end))),
+          record ->
+              byOffset.computeIfPresent(record.offset(), (at, rows) -> replaced(rows, record)),
+          read -> {});
+    }
+    return byOffset.values().stream()
+        .flatMap(List::stream)
+        .sorted(Comparator.comparingLong(Row::offset))
+        .toList();
+  }
+
+  /**
+   * Returns the rows at a record's offset that belong to earlier, truncated records. If the current
+   * record has a row too, another event is included only if it is older than that record, because a
+   * truncation cannot explain a newer one.
+   */
+  private static List<Row> replaced(List<Row> rows, ConsumerRecord<byte[], byte[]> record) {
+    List<Row> others = new ArrayList<>(rows);
+    if (others.removeIf(row -> row.belongsTo(record))) {
+      others.removeIf(row -> !row.isReject() && !row.isOlderThan(record));
+    }
+    return others;
+  }
+
+  private static long receivedMillis(ConsumerRecord<byte[], byte[]> record) {
+    Header header = record.headers().lastHeader(Headers.RECEIVED_AT);
+    try {
+      return header == null || header.value() == null
+          ? 0
+          : Long.parseLong(Text.ofUtf8(header.value()));
+    } catch (NumberFormatException e) {
+      return 0;
+    }
+  }
+}
