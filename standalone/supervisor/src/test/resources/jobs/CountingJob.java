@@ -14,8 +14,9 @@ import org.apache.flink.streaming.api.functions.sink.v2.DiscardingSink;
 import org.apache.flink.util.Collector;
 
 /**
- * Counts 0, 1, 2 … in keyed state and writes "number count" into a file. With state and source
- * restored together the count is always the number plus one. Usage: --config FILE.
+ * A Flink job that reads the numbers 0, 1, 2 and so on, counts them in keyed state, and writes
+ * "number count" to a file. If the state and the source are restored consistently, the count is
+ * always the number plus one. Usage: --config FILE.
  */
 public class CountingJob {
   public static void main(String[] args) throws Exception {

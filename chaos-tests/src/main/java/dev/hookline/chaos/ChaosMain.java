@@ -97,7 +97,6 @@ public final class ChaosMain implements Callable<Integer> {
 
   private ChaosMain() {}
 
-  /** Runs the command and exits. */
   public static void main(String[] arguments) {
     System.exit(commandLine().execute(arguments));
   }
@@ -145,7 +144,10 @@ public final class ChaosMain implements Callable<Integer> {
     return hosts ? Schedule.onHosts(scheduleSeed, kinds) : Schedule.of(scheduleSeed, kinds);
   }
 
-  /** Runs this command again in a JVM that may create hosts, and returns its exit code. */
+  /**
+   * Runs this command again in a new JVM with its own network namespace, where it may create hosts,
+   * and returns that JVM's exit code.
+   */
   private int runInPrivateNetwork() throws IOException, InterruptedException {
     List<String> arguments = spec.commandLine().getParseResult().originalArgs();
     try {
@@ -236,7 +238,7 @@ public final class ChaosMain implements Callable<Integer> {
         "unknown fault '" + label + "'; use one of " + String.join(", ", new Labels()));
   }
 
-  /** The labels of all kinds of fault. */
+  /** The names of all kinds of fault, which picocli lists in the help for {@code --faults}. */
   static final class Labels extends ArrayList<String> {
     private static final long serialVersionUID = 1L;
 

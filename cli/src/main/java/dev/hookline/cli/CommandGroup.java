@@ -1,6 +1,6 @@
 package dev.hookline.cli;
 
-/** The headings under which the help lists the commands, in its order. */
+/** The headings under which the help lists the commands, in display order. */
 public enum CommandGroup {
   RUN("Start and stop"),
   INGEST("Bring data in"),

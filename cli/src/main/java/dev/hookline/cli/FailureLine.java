@@ -9,7 +9,10 @@ public final class FailureLine {
 
   private FailureLine() {}
 
-  /** Returns one line that is not blank. */
+  /**
+   * Returns the exception's message as a single line of at most 600 characters, which is never
+   * blank.
+   */
   public static String of(Throwable failure) {
     String message = failure.getMessage();
     if (message == null || message.isBlank()) {

@@ -40,7 +40,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
     versionProvider = Version.class,
     synopsisSubcommandLabel = "COMMAND")
 public final class HooklineMain {
-  /** The commands that the launcher runs itself in a checkout, separated by commas. */
+  /** The commands that the launcher script handles itself in a checkout, separated by commas. */
   private static final String LAUNCHER_COMMANDS = System.getProperty("hookline.checkout", "");
 
   @Option(
@@ -119,7 +119,9 @@ public final class HooklineMain {
         : text + "\nIn a checkout also: " + LAUNCHER_COMMANDS + " (see CONTRIBUTING.md).\n";
   }
 
-  /** Suggests the nearest command for an unknown one. */
+  /**
+   * Describes a usage error in one line. For a mistyped command, it suggests the most similar one.
+   */
   private static String describe(ParameterException failure) {
     CommandLine line = failure.getCommandLine();
     if (!(failure instanceof UnmatchedArgumentException unmatched)

@@ -7,22 +7,26 @@ import java.util.Optional;
 /**
  * An installation that {@code hookline up} runs on this machine.
  *
- * @param file its installation file
+ * @param file the installation file that {@code up} has written
  * @param phase {@code starting}, {@code ready} or {@code stopping}
- * @param fullDisk the problem and its remedy, if the disk of its home is full
+ * @param fullDisk a message for the user if the disk of the data directory is full
  */
 public record LocalInstallation(
     Path file, String phase, List<LocalProcess> processes, Optional<String> fullDisk) {
 
   /**
-   * One of its processes.
+   * One process of the local installation.
    *
    * @param name such as {@code kafka} or {@code flink-tm-1}
-   * @param state {@code up}, {@code restarting}, or {@code stopped} for a recovery or a full disk
+   * @param state {@code up}, {@code restarting}, or {@code stopped} during a recovery or while the
+   *     disk is full
    */
   public record LocalProcess(String name, String state, long pid) {}
 
-  /** Returns one line for each process that is not up, except Redis, which only saves work. */
+  /**
+   * Returns a message for each process that is not up. Redis is ignored, because the pipeline is
+   * correct without it.
+   */
   public List<String> outages() {
     return processes.stream()
         .filter(process -> !process.state().equals("up") && !process.name().equals("redis"))
@@ -39,7 +43,7 @@ public record LocalInstallation(
         : "stopped for a recovery: if that was interrupted, run 'hookline recover' again";
   }
 
-  /** Finds the installation that is up in the context's home directory. */
+  /** Returns the installation that is running in the context's data directory, if there is one. */
   public static Optional<LocalInstallation> find(CliContext context) {
     return CliPlugin.all().stream()
         .flatMap(plugin -> plugin.localInstallation(context).stream())

@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 
-/** A table for a terminal. To fit, it shortens titles and wraps other texts, but no number. */
+/**
+ * Formats a table for a terminal. To fit the width, it truncates the {@code title} column and wraps
+ * other text, but never breaks a number.
+ */
 public final class TextTable {
   private static final String GAP = "  ";
   private static final int MIN_TITLE_WIDTH = 24;
@@ -42,8 +45,9 @@ public final class TextTable {
   }
 
   /**
-   * Narrows the columns. Returns those that it had to remove: the last, but no number before a
-   * title.
+   * Narrows the table to the given width, and returns the labels of the columns that had to be
+   * removed. Columns are removed from the right, except that the {@code title} column goes before
+   * any numeric column does.
    */
   List<String> fit(int width) {
     List<String> omitted = new ArrayList<>();
@@ -57,7 +61,8 @@ public final class TextTable {
       columns.remove(removed);
       omitted.add(0, removed.header.label());
     }
-    // A long label is wrapped before any cell is.
+    // Narrow the columns whose header is wider than their cells first, so that headers wrap before
+    // cells do.
     Comparator<Column> spare =
         Comparator.comparing((Column column) -> column.width > column.cellWidth)
             .thenComparingInt(column -> column.width - column.minWidth);
@@ -92,7 +97,10 @@ public final class TextTable {
     return lines;
   }
 
-  /** Breaks a text at spaces, but not within a value such as "1 d 2 h". A long word stays whole. */
+  /**
+   * Wraps a text at spaces, without splitting a value such as "1 d 2 h" or a word that is longer
+   * than the width.
+   */
   static List<String> wrap(String text, int width) {
     List<String> lines = new ArrayList<>();
     for (String word : text.split("(?<!\\d)(?!(?<=\\d [dh]) \\d) ", -1)) {
@@ -106,7 +114,11 @@ public final class TextTable {
     return lines;
   }
 
-  /** Hides links, and empty verdicts. Metrics side by side show only their values. */
+  /**
+   * Returns whether a column is left out of the text output. That applies to links, to a {@code
+   * verdict} column without values, and to the {@code _trend}, {@code _counts} and {@code _verdict}
+   * columns that accompany a metric with a trend.
+   */
   private static boolean isHidden(ResultTable table, int column) {
     String name = table.columns().get(column).name();
     String trend = name.replaceFirst("_(counts|verdict)$", "_trend");

@@ -13,21 +13,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/**
- * The exit code and output of one run of the command.
- *
- * @param exitCode its exit code
- * @param out what it printed on stdout
- * @param err what it printed on stderr
- */
+/** The exit code, stdout and stderr of one run of the {@code hookline} command. */
 public record CommandRun(int exitCode, String out, String err) {
 
-  /** Runs the command in this process, in a home and without an environment. */
+  /**
+   * Runs the command in this process, with the given data directory and no environment variables.
+   */
   public static CommandRun of(Path home, String... arguments) {
     return of(home, Map.of(), arguments);
   }
 
-  /** Runs the command in this process, on the packaged distribution and this environment. */
+  /**
+   * Runs the command in this process, with the packaged distribution and this process's
+   * environment.
+   */
   public static CommandRun ofDistribution(Path home, String... arguments) {
     return run(home, Checkout.dist(), System.getenv(), arguments);
   }
@@ -77,7 +76,7 @@ public record CommandRun(int exitCode, String out, String err) {
         .toList();
   }
 
-  /** The last line of stdout, which must be one object. */
+  /** Parses the last line of stdout, which must be a JSON object. */
   public JsonNode json() throws IOException {
     List<String> lines = out.lines().toList();
     return new ObjectMapper().readTree(lines.get(lines.size() - 1));

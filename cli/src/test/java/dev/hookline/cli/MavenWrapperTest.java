@@ -16,7 +16,7 @@ import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Guards our change to mvnw, which a newly generated wrapper would lack. */
+/** Tests our patch to mvnw, which would be lost if the wrapper were regenerated. */
 class MavenWrapperTest {
   @TempDir private Path home;
 

@@ -21,8 +21,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The script in a checkout of its own, with stubs that record their calls. The PATH has no flock
- * and no readlink -f, as on older macOS.
+ * Tests the {@code hookline} launcher script in a temporary checkout, with stub programs that
+ * record their calls. As on older macOS, the PATH has neither flock nor {@code readlink -f}.
  */
 @Tag("bulk")
 class ScriptTest {

@@ -13,11 +13,16 @@ import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Decides whether a request is answered, and whether its answer may show people. Thread-safe. */
+/**
+ * Authenticates a request, and decides whether the response may contain personal data. Thread-safe.
+ */
 final class AccessCheck {
   private static final Logger LOG = LoggerFactory.getLogger(AccessCheck.class);
 
-  /** Matches no dot segment and no escape, which could lead to another route. */
+  /**
+   * The paths that the read token grants access to. Dot segments and percent escapes are excluded,
+   * because they could resolve to a different route.
+   */
   private static final Pattern READ_API = Pattern.compile("/api/v1/[\\w-]+(\\.json)?");
 
   private final HostCheck hosts;
@@ -34,7 +39,8 @@ final class AccessCheck {
         config.password().map(secret -> new PasswordCheck(secret, System::nanoTime, LOG::warn));
     readToken =
         config.readToken().map(secret -> new PasswordCheck(secret, System::nanoTime, LOG::warn));
-    // Guesses of this token are not limited, so it must not reveal another secret.
+    // Ignore a metrics token that equals the password or the read token, because attempts to guess
+    // it are not rate-limited.
     metricsToken =
         config
             .metricsToken()
@@ -45,9 +51,9 @@ final class AccessCheck {
   }
 
   /**
-   * Returns what the request may see.
+   * Checks a request, and returns whether its response may contain personal data.
    *
-   * @throws io.javalin.http.HttpResponseException if it must not be answered
+   * @throws io.javalin.http.HttpResponseException if access is denied
    */
   PeopleVisibility check(Context request) {
     Optional<String> error = hosts.error(request::header);
@@ -77,7 +83,11 @@ final class AccessCheck {
     return people;
   }
 
-  /** No lockout applies to the token, because a stranger can share the address of Prometheus. */
+  /**
+   * Returns whether this is a request for {@code /metrics} with the correct metrics token. The
+   * lockout does not apply here, because an attacker who shares Prometheus's IP address could
+   * otherwise lock it out.
+   */
   private boolean isScrape(Context request) {
     return request.path().equals("/metrics")
         && metricsToken.isPresent()

@@ -7,7 +7,10 @@ import dev.hookline.panels.ParameterException;
 import dev.hookline.panels.PeopleVisibility;
 import java.util.Map;
 
-/** A request to an endpoint: its query parameters, what it may see, and what it can read. */
+/**
+ * A request to an API endpoint, with its query parameters, its permission to see personal data, and
+ * the clients that the endpoint reads from.
+ */
 public final class ApiRequest {
   private final ClickHouseClient clickhouse;
   private final ConfiguredSourceReader configured;
@@ -26,12 +29,12 @@ public final class ApiRequest {
     this.parameters = parameters;
   }
 
-  /** Returns a client that can only read. */
+  /** Returns a read-only ClickHouse client. */
   public ClickHouseClient clickhouse() {
     return clickhouse;
   }
 
-  /** Returns the sources for which the gateway has a secret. */
+  /** Returns the reader that lists the sources for which the gateway has a secret. */
   public ConfiguredSourceReader configured() {
     return configured;
   }
@@ -41,17 +44,16 @@ public final class ApiRequest {
     return people;
   }
 
-  /** Returns the query parameters. */
   public Map<String, String> parameters() {
     return parameters;
   }
 
-  /** Returns a query parameter, or an empty string. */
+  /** Returns a query parameter, or an empty string if it is absent. */
   public String optional(String name) {
     return parameters.getOrDefault(name, "");
   }
 
-  /** Returns a query parameter, or throws a {@link ParameterException}. */
+  /** Returns a query parameter, or throws a {@link ParameterException} if it is absent or empty. */
   public String required(String name) {
     if (optional(name).isEmpty()) {
       throw new ParameterException(name + " is missing; add it to the address");
@@ -59,12 +61,18 @@ public final class ApiRequest {
     return optional(name);
   }
 
-  /** Returns what the parameter {@code name} selects, or throws a {@link ParameterException}. */
+  /**
+   * Looks up the {@code name} query parameter in the map, and throws a {@link ParameterException}
+   * if it is missing or unknown.
+   */
   public <T> T named(Map<String, T> known) {
     return known.get(ParameterException.requireKnown("name", required("name"), known.keySet()));
   }
 
-  /** Returns the parameter {@code org}, by default the only organisation. */
+  /**
+   * Returns the {@code org} query parameter, which may be omitted if there is only one
+   * organisation.
+   */
   String org() {
     return optional("org").isEmpty() ? new OrganisationReader(clickhouse).only() : optional("org");
   }

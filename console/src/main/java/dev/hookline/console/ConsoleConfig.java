@@ -18,14 +18,14 @@ import java.util.regex.Pattern;
  *
  * @param listen address of the web page
  * @param publishedOn in a container, the host's address at which the port is published
- * @param allowedHosts further names at which the console answers
+ * @param allowedHosts additional host names that are accepted in the {@code Host} header
  * @param password accepted in Basic authentication with any user name, or as a bearer token
- * @param readToken the bearer token of {@code /api/v1}, which opens nothing else
- * @param metricsToken the bearer token of {@code /metrics}, which opens nothing else
- * @param signOn the proxy that signs users on
+ * @param readToken the bearer token that grants access to {@code /api/v1} only
+ * @param metricsToken the bearer token that grants access to {@code /metrics} only
+ * @param signOn the settings for authentication by a reverse proxy
  * @param people whether everyone sees logins and payloads
- * @param clickhouse the server, which is read as the analyst
- * @param admin where the gateways answer {@code /readyz} and {@code /metrics}
+ * @param clickhouse the ClickHouse server, which the console only reads
+ * @param admin the admin URL of each gateway, which serves {@code /readyz} and {@code /metrics}
  * @param flink the REST API of each JobManager
  * @param worker the worker's address, for its health and the Pipeline page
  */
@@ -47,7 +47,10 @@ public record ConsoleConfig(
   private static final Pattern LOOPBACK =
       Pattern.compile("(?i)localhost|127(\\.\\d{1,3}){3}|\\[::1]");
 
-  /** Rejects a short password, and a console that other machines can read without a check. */
+  /**
+   * Validates the settings. Secrets must be long enough, and a console that other machines can
+   * reach must require authentication.
+   */
   public ConsoleConfig {
     HostCheck.validate(allowedHosts);
     String host = publishedOn.orElse(listen.getHostString());

@@ -12,7 +12,7 @@ public final class ConsoleMain {
 
   private ConsoleMain() {}
 
-  /** Runs until the process is stopped. It has no state to save. */
+  /** Runs the console until the process is stopped. */
   public static void main(String[] args) {
     ServerMain.run("console", List.of(args), ConsoleMain::start);
   }

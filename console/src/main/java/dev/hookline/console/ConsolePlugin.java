@@ -6,7 +6,8 @@ import java.util.ServiceLoader;
 import java.util.function.Function;
 
 /**
- * Lets an application add pages to the console. It is found by ServiceLoader, and is no public API.
+ * Lets an application add pages to the console. Implementations are found with {@link
+ * ServiceLoader}. This is not a public API.
  */
 public interface ConsolePlugin {
 
@@ -18,15 +19,22 @@ public interface ConsolePlugin {
   }
 
   /**
-   * Returns endpoints by their path below {@code /api/}. Their results are sent as JSON, and cached
-   * for a few seconds. An endpoint replaces the {@linkplain PipelineApi console's own} of the same
-   * path. The read token opens those below {@code v1/}, which therefore must name no person.
+   * Returns the plugin's endpoints, keyed by their path below {@code /api/}. Their results are sent
+   * as JSON and cached for a few seconds. An endpoint replaces a {@linkplain PipelineApi built-in
+   * endpoint} with the same path. Endpoints below {@code v1/} can be called with the read token, so
+   * they must not return personal data.
    */
   Map<String, Function<ApiRequest, Object>> endpoints();
 
-  /** Returns the names of its style sheets in {@code /web}, which follow those of the console. */
+  /**
+   * Returns the names of the plugin's style sheets in {@code /web}, which are loaded after the
+   * console's own.
+   */
   List<String> styleSheets();
 
-  /** Returns the name of its script in {@code /web}, which fills in {@code plugin.js}. */
+  /**
+   * Returns the name of the plugin's script in {@code /web}, which registers its pages in {@code
+   * plugin.js}.
+   */
   String script();
 }

@@ -18,17 +18,21 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks the console's password or its read token. It logs failures, and throttles their address.
+ * Checks a request's {@code Authorization} header against the console's password or read token.
+ * Failures are logged, and an IP address with too many failures is locked out temporarily.
  */
 final class PasswordCheck {
 
-  /** An address's failures are forgotten this long after its last failure. */
+  /** How long after its last failed attempt an address's failure count is reset. */
   static final Duration LOCKOUT = Duration.ofMinutes(1);
 
   private static final int MAX_FAILURES = 10;
   private static final int MAX_ADDRESSES = 10_000;
 
-  /** One IPv6 client has a whole /64. */
+  /**
+   * Failures are counted by the first 8 bytes of the address, because a single IPv6 client controls
+   * a whole /64.
+   */
   private static final int MAX_PREFIX_BYTES = 8;
 
   private final Secret password;
@@ -47,8 +51,8 @@ final class PasswordCheck {
   }
 
   /**
-   * Throws unless the header contains the password. Synchronized, so that parallel attempts all
-   * count.
+   * Throws unless the header contains the password. The method is synchronized so that concurrent
+   * attempts cannot bypass the limit.
    *
    * @throws UnauthorizedResponse if the password is missing or wrong
    * @throws TooManyRequestsResponse while the address is locked out, even for the right password
@@ -77,7 +81,7 @@ final class PasswordCheck {
             + " For the local stack, 'hookline up' prints an address that signs you in.");
   }
 
-  /** Returns whether the header contains the secret. It counts no failure. */
+  /** Returns whether the header contains the secret, without counting a failed attempt. */
   static boolean matches(@Nullable String authorization, Secret secret) {
     return authorization != null
         && MessageDigest.isEqual(extractPassword(authorization).getBytes(UTF_8), secret.bytes());
@@ -92,7 +96,8 @@ final class PasswordCheck {
     if (header[0].equalsIgnoreCase("Bearer")) {
       return header[1];
     }
-    // Padding at another length overflows a buffer in the JDK's decoder (CVE-2026-114938).
+    // Reject padded input whose length is not a multiple of 4, because it overflows a buffer in the
+    // JDK's Base64 decoder (CVE-2026-114938).
     if (header[1].contains("=") && header[1].length() % 4 != 0) {
       return "";
     }

@@ -25,22 +25,26 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** The console's own endpoints that read ClickHouse: for the Pipeline page and the event log. */
+/**
+ * The console's built-in endpoints that query ClickHouse, for the Pipeline page and the event log.
+ */
 public final class PipelineApi {
   private static final int MAX_DELIVERIES = 20;
   private static final Map<String, Panel> PANELS =
       PanelParser.inDisplayOrder(PanelParser.pipelinePanels());
 
   /**
-   * What the organisation filter offers.
+   * The options of the page's organisation selector.
    *
-   * @param org the requested organisation; by default the first with events, or else the first that
-   *     has more than the demo's secret
-   * @param orgs the organisations that have events or wait for their first delivery
+   * @param org the selected organisation; by default the first that has events, or else the first
+   *     that has a secret other than the demo's
+   * @param orgs the organisations that have events or are waiting for their first delivery
    */
   public record OrganisationChoices(String org, boolean hasEvents, Set<String> orgs) {}
 
-  /** A panel's rows, and the filter in words. */
+  /**
+   * The response of {@code /api/panel}: a description of the applied filter, and the panel's rows.
+   */
   record PanelAnswer(String filter, ResultTable table) {}
 
   private PipelineApi() {}
@@ -88,7 +92,7 @@ public final class PipelineApi {
     return new OrganisationChoices(org, withEvents.contains(org), orgs);
   }
 
-  /** Returns the error for the page of an object, such as an event, that does not exist. */
+  /** Returns the 404 error for a detail page whose object, such as an event, does not exist. */
   public static NotFoundResponse noSuchObject(String org, String kind) {
     return new NotFoundResponse(
         "The organisation %s has no such %s. The link may be incomplete or outdated. Try the search."

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import org.eclipse.jetty.util.InetAddressSet;
 
-/** Reads the user and the groups that a trusted proxy has put into a request. */
+/** Authenticates requests by the user and group headers that a trusted reverse proxy has set. */
 final class ProxySignOn {
   private final SignOnConfig config;
   private final InetAddressSet proxies = new InetAddressSet();
@@ -20,7 +20,10 @@ final class ProxySignOn {
     proxies.addAll(config.proxies());
   }
 
-  /** Returns what the user may see; empty if the peer is not a trusted proxy, or names no user. */
+  /**
+   * Returns whether the signed-on user may see personal data. Returns empty if the peer is not a
+   * trusted proxy or the request has no user header.
+   */
   Optional<PeopleVisibility> check(InetAddress peer, Context request) {
     if (!proxies.test(peer) || header(request, config.userHeader()).isBlank()) {
       return Optional.empty();

@@ -11,9 +11,9 @@ import org.eclipse.jetty.util.InetAddressSet;
  * Sign-on through a proxy, described in docs/install/access.md#sign-on.
  *
  * @param proxies the IP addresses or CIDR ranges whose headers are trusted
- * @param userHeader has the user's name
- * @param groupsHeader has the user's groups, separated by commas
- * @param peopleGroup its members see logins and payloads; if it is empty, nobody does
+ * @param userHeader the header with the user's name
+ * @param groupsHeader the header with the user's groups, separated by commas
+ * @param peopleGroup the group whose members see logins and payloads; if it is not set, nobody does
  */
 public record SignOnConfig(
     @Setting(min = "1", max = "100") List<String> proxies,
@@ -22,7 +22,8 @@ public record SignOnConfig(
     Optional<String> peopleGroup) {
 
   /**
-   * Excludes host names, so that DNS does not decide who is trusted, and /0, which trusts everyone.
+   * Matches an IP address or a CIDR range. Host names are excluded so that DNS cannot decide who is
+   * trusted, and /0 is excluded because it would trust everyone.
    */
   private static final Pattern RANGE =
       Pattern.compile("(\\d{1,3}(\\.\\d{1,3}){3}|\\p{XDigit}*:[\\p{XDigit}:]+)(/[1-9]\\d{0,2})?");

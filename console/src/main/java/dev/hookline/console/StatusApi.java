@@ -17,12 +17,15 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the status at most once a second, and adds rates for the page. Thread-safe. */
+/**
+ * Serves the pipeline's status and alerts to the web page. The status is cached for one second, and
+ * rates are computed from consecutive readings. Thread-safe.
+ */
 final class StatusApi {
 
   private static final Duration MAX_AGE = Duration.ofSeconds(1);
 
-  /** A rate is computed from two readings that are at most this far apart. */
+  /** The maximum time between two readings from which a rate is still computed. */
   private static final Duration MAX_RATE_INTERVAL = Duration.ofSeconds(70);
 
   private final StatusReader reader;
@@ -68,10 +71,11 @@ final class StatusApi {
   }
 
   /**
-   * Returns the body of {@code /api/pipeline}. Of the gateway's settings, it has only the refusals,
-   * and whether they are rejected. An error may quote a payload, so it is hidden with people.
+   * Returns the body of {@code /api/pipeline}. From the gateway's settings it exposes only the
+   * refusals and whether the gateway has rejected its settings file. Error texts may quote a
+   * payload, so they are included only if personal data is visible.
    *
-   * @param org for which the application's progress counts; empty for all organisations
+   * @param org the organisation for which the application's progress is reported; empty for all
    */
   Map<String, Object> pipeline(String org, PeopleVisibility people) {
     Status status = status();
@@ -119,7 +123,8 @@ final class StatusApi {
   }
 
   /**
-   * Removes texts that may name people: an alert rule may select any column, and errors quote it.
+   * Removes message texts and error details, which may contain personal data because an alert rule
+   * can select any column.
    */
   private static JsonNode withoutTexts(JsonNode alerts) {
     for (JsonNode message : alerts.path("messages")) {

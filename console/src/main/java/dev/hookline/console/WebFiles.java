@@ -14,11 +14,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 
 /**
- * Serves the {@code /web} directories of all jars as one directory. Javalin's static files would
- * read only the first jar. Thread-safe.
+ * Serves the {@code /web} resource directories of all jars as if they were one directory. Javalin's
+ * own static file handler would read only the first jar. Thread-safe.
  */
 final class WebFiles {
-  /** Matches no dot segment, which could lead to another resource. */
+  /**
+   * The file names that may be requested. Dot segments are excluded, because they could reach
+   * resources outside {@code /web}.
+   */
   private static final Pattern NAME = Pattern.compile("[\\w-]+\\.\\w+|echarts/\\w[\\w.-]*");
 
   private static final Map<String, String> TYPES =
@@ -35,7 +38,7 @@ final class WebFiles {
     this.plugins = plugins;
   }
 
-  /** Answers with a file. Javalin turns the response into a 304 if the browser has its ETag. */
+  /** Sends a file. Javalin turns the response into a 304 if the request has a matching ETag. */
   void send(Context request, String name) {
     WebFile file = files.computeIfAbsent(name, this::load);
     String type = TYPES.getOrDefault(name.substring(name.lastIndexOf('.') + 1), "text/plain");

@@ -20,7 +20,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** A real Chromium, and two consoles on one database: one shows people, the other hides them. */
+/**
+ * A test fixture with a real Chromium and two consoles on the same database, one that shows
+ * personal data and one that hides it.
+ */
 public class ConsoleBrowser implements AutoCloseable {
   /** A title or login that runs a script if it is read as HTML. */
   public static final String HTML = "</script><img src=x onerror=alert(1)>";
@@ -57,7 +60,10 @@ public class ConsoleBrowser implements AutoCloseable {
   private final StubServer stub;
   private final Browser browser;
 
-  /** Skips the test class if there is no Chromium. The database may be filled later. */
+  /**
+   * Starts the browser, or skips the test class if there is no Chromium. The database may be filled
+   * later.
+   */
   public ConsoleBrowser(MigratedDatabase database, Path directory, List<ConsolePlugin> plugins)
       throws IOException {
     this.plugins = plugins;
@@ -86,7 +92,10 @@ public class ConsoleBrowser implements AutoCloseable {
     return database.analyst();
   }
 
-  /** The fixed end of every page's time, so that a page and a test query the same range. */
+  /**
+   * Returns the fixed end of every page's time range, so that the page and the test query the same
+   * range.
+   */
   public String to() {
     return to;
   }
@@ -135,7 +144,10 @@ public class ConsoleBrowser implements AutoCloseable {
     }
   }
 
-  /** Asserts that the open page fits both widths, and passes axe-core on a dark phone. */
+  /**
+   * Asserts that the open page fits a desktop and a phone, and passes axe-core at phone width in
+   * the dark theme.
+   */
   public void assertAccessible() throws IOException {
     browser.awaitTrue("!document.querySelector('[aria-busy=true]')");
     try {
@@ -146,7 +158,10 @@ public class ConsoleBrowser implements AutoCloseable {
     }
   }
 
-  /** Also runs axe-core on a light desktop. The pages that use it have all colours between them. */
+  /**
+   * Like {@link #assertAccessible}, but also runs axe-core at desktop width in the light theme. The
+   * pages that are checked this way together use all colours.
+   */
   public void assertAccessibleInBothThemes() throws IOException {
     assertAccessible();
     assertNoViolations();
@@ -171,7 +186,10 @@ public class ConsoleBrowser implements AutoCloseable {
         .isEmpty();
   }
 
-  /** One stub has the gateway's settings and the worker's alerts. No job listens. */
+  /**
+   * Returns the settings of a console for which one stub server plays both the gateway and the
+   * worker. Flink is unreachable.
+   */
   private ConsoleConfig config(String clickHouseUrl, PeopleVisibility people) {
     return Settings.of(
         ConsoleConfig.class,

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Who may read what, on the real engine. */
+/** Tests the console's access control against a real ClickHouse. */
 class ConsoleServerIT {
   @RegisterExtension
   static final ServersExtension STACK = ServersExtension.with(ServerType.CLICKHOUSE);
@@ -232,7 +232,7 @@ class ConsoleServerIT {
         "INSERT INTO audits (audited_at, since, ok, settled, accepted) SELECT "
             + values
             + ", true, 1");
-    stop(); // for an empty cache
+    stop(); // restarts the console to empty its cache
     start(Map.of());
     return get("/metrics", LOCAL);
   }

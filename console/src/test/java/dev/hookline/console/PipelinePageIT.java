@@ -23,7 +23,10 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
 
-/** The console without plugins in a real Chromium: the Pipeline page, the search and an event. */
+/**
+ * Tests the Pipeline page, the search and the event page of a console without plugins, in a real
+ * Chromium.
+ */
 class PipelinePageIT {
   @RegisterExtension
   static final ServersExtension SERVERS = ServersExtension.with(ServerType.CLICKHOUSE);
@@ -42,7 +45,8 @@ class PipelinePageIT {
     console = new ConsoleBrowser(database, directory, List.of());
     browser = console.browser();
     insertEvents(database.writer());
-    // The view of the hours counts late events itself.
+    // The events are marked as late, because the hourly view counts late events directly from this
+    // table.
     run(
         """
         INSERT INTO normalized_events (org, source, event_type, event_id, received_at, event_time, late)
@@ -58,7 +62,10 @@ class PipelinePageIT {
     database.writer().text(sql, "TSV");
   }
 
-  /** Adds a hostile event without a time, its conflict, and an event whose payload has expired. */
+  /**
+   * Inserts an event with hostile content and no time, a conflict for it, and an event whose
+   * payload has expired.
+   */
   private static void insertEvents(ClickHouseClient writer) {
     String payload =
         "{\"note\":\"%s%c\",\"amount\":12345678901234567890,\"rest\":\"%s\"}"
@@ -161,7 +168,7 @@ class PipelinePageIT {
           refusal.formatted("works", 3),
           refusal.formatted("new", 3));
 
-      // A newcomer's organisation has no event yet.
+      // A new user's organisation has no events yet.
       console.open("page=pipeline&org=a-new", PeopleVisibility.HIDDEN);
 
       browser.awaitText("#page", "No event of");

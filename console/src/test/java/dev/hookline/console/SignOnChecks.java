@@ -21,7 +21,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Asks every route of the console, with every panel, as each kind of user. */
+/** Tests sign-on by requesting every route and every panel of the console as each kind of user. */
 public abstract class SignOnChecks {
   @RegisterExtension
   protected static final ServersExtension SERVERS = ServersExtension.with(ServerType.CLICKHOUSE);
@@ -33,7 +33,10 @@ public abstract class SignOnChecks {
   private static final String MEMBER = "X-Forwarded-Groups: staff, leads";
   private static final String PASSWORD = "a-password-for-prometheus";
 
-  /** Starts every login and name in the data. No simulated title or branch contains it. */
+  /**
+   * The prefix of every login and name in the test data, by which leaks are detected. No simulated
+   * title or branch contains it.
+   */
   protected static final String PERSONAL = "pii-mark-";
 
   private static final String ALERTS =
@@ -55,15 +58,17 @@ public abstract class SignOnChecks {
 
   protected SignOnChecks() throws IOException {}
 
-  /** Returns the database, which has the event e1 of acme from GitHub, with a person in it. */
+  /** Returns the database, which must contain the GitHub event e1 of acme, with a person in it. */
   protected abstract MigratedDatabase database();
 
   protected abstract List<ConsolePlugin> plugins();
 
-  /** Returns the queries with which a route is asked, each of which follows {@code org=acme}. */
+  /**
+   * Returns the query strings with which to request a route. Each is appended to {@code ?org=acme}.
+   */
   protected abstract List<String> queries(String path);
 
-  /** Returns the routes that show people beyond those of the console itself. */
+  /** Returns the plugin's routes that show personal data, in addition to the console's own. */
   protected abstract List<String> furtherRoutesWithPeople();
 
   /** Adds a reject of the event e1 that quotes a person. */
@@ -137,7 +142,10 @@ public abstract class SignOnChecks {
     }
   }
 
-  /** A new route is asked too, and fails the test if it needs another parameter. */
+  /**
+   * Returns the URLs to request for all of the console's routes. A new route is included
+   * automatically, and fails the test if it needs an additional parameter.
+   */
   private List<String> requests() {
     List<String> requests = new ArrayList<>(List.of("/app.js"));
     for (String path : console.paths()) {

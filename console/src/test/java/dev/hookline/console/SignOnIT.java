@@ -11,7 +11,7 @@ import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** The sign-on of the console without plugins. */
+/** Runs the {@link SignOnChecks} against a console without plugins. */
 class SignOnIT extends SignOnChecks {
   private static MigratedDatabase database;
 

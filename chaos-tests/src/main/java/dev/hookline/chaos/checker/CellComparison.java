@@ -4,7 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 
-/** Compares the cells of aggregates. */
+/** Helpers for comparing expected and stored aggregates, value by value. */
 final class CellComparison {
 
   private static final double RELATIVE_TOLERANCE = 1e-9;
@@ -20,7 +20,10 @@ final class CellComparison {
         .toList();
   }
 
-  /** Compares two averages, where NaN stands for none. */
+  /**
+   * Returns whether two averages are equal within a rounding tolerance. NaN stands for a missing
+   * average and equals NaN.
+   */
   static boolean sameAverage(double actual, double expected) {
     return (Double.isNaN(actual) && Double.isNaN(expected))
         || Math.abs(actual - expected) <= RELATIVE_TOLERANCE * Math.abs(expected);

@@ -13,7 +13,7 @@ public interface Checker {
     return getClass().getSimpleName();
   }
 
-  /** Creates a violation of this checker. */
+  /** Creates a violation that is attributed to this checker. */
   default Violation violation(String subject, String text) {
     return new Violation(name(), subject, text);
   }

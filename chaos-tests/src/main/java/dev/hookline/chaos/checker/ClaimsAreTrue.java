@@ -8,17 +8,20 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Checks that whenever the status says that all events are counted until a time, each event that
- * got its 2xx before that time has its row or its reject.
+ * Checks the status's claim that all events are counted up to some time. Every event that got a 2xx
+ * before that time must already be stored, as a row or as a reject.
  */
 public final class ClaimsAreTrue {
 
-  /** The name in reports. */
+  /** The checker's name in reports. */
   public static final String NAME = "ClaimsAreTrue";
 
   private ClaimsAreTrue() {}
 
-  /** Returns one violation for each claimed time that was false, from its first such sample. */
+  /**
+   * Returns one violation for each "counted until" time that was wrong, based on the first sample
+   * that showed the error.
+   */
   public static List<Violation> check(LiveObservations observed) {
     Map<Instant, Violation> violations = new TreeMap<>();
     for (StatusSample sample : observed.samples()) {
@@ -38,7 +41,10 @@ public final class ClaimsAreTrue {
     return List.copyOf(violations.values());
   }
 
-  /** Counts the samples with a claim that covers at least one accepted event. */
+  /**
+   * Returns the number of samples whose "counted until" time is after the first accepted event, and
+   * which were therefore really checked.
+   */
   public static long countChecked(LiveObservations observed) {
     Optional<Attempt> first = LiveObservations.firstAccepted(observed.history().attempts());
     return observed.samples().stream()

@@ -10,12 +10,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A component lost its data, and the product's recovery ran.
+ * An injected loss of a component's data, after which Hookline's recovery has run.
  *
  * @param written the identity of each event and each reject that ClickHouse had before the loss
  * @param lostAt when the component was killed
  * @param recoveredAt when the recovery ended
- * @param missing the span that the recovery named; empty unless Kafka was lost
+ * @param missing the period in which the recovery reported that events may be missing; empty unless
+ *     Kafka was lost
  * @param auditFindings empty if the recovery's own audit passed
  */
 public record DataLoss(
@@ -27,12 +28,12 @@ public record DataLoss(
 
   private static final int DUPLICATE = 200;
 
-  /** The times of receipt of the events that may be missing, both inclusive. */
+  /** The range of receipt times in which events may be missing. Both ends are inclusive. */
   public record Span(Instant from, Instant until) {}
 
   /**
-   * Returns the history with an unknown outcome for each attempt whose record may be gone. The
-   * checkers then allow its row, but do not require it.
+   * Returns a copy of the history in which every attempt whose Kafka record may have been lost has
+   * an unknown outcome. The checkers then allow a row for it, but do not require one.
    */
   public SenderHistory weaken(SenderHistory history) {
     List<Attempt> attempts = new ArrayList<>();
@@ -40,7 +41,8 @@ public record DataLoss(
       List<Attempt> deliveryAttempts = history.attempts(spec.identity());
       boolean inSpan = deliveryAttempts.stream().anyMatch(this::mayBeGone);
       for (Attempt attempt : deliveryAttempts) {
-        // A 200 may refer to an earlier record. After the recovery, a redelivery must arrive.
+        // A 200 means "duplicate", so it may rely on an earlier record that was lost. After the
+        // recovery, however, a redelivery must be stored.
         boolean lost =
             attempt.status() == DUPLICATE
                 ? inSpan && attempt.startMillis() < recoveredAt.toEpochMilli()

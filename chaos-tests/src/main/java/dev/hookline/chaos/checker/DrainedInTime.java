@@ -11,7 +11,7 @@ import java.util.Set;
 /** Checks that the system accepts deliveries again after the last fault. */
 public final class DrainedInTime {
 
-  /** The name in reports. A job or a worker that does not catch up is reported under it too. */
+  /** The checker's name in reports. It is also used if the job or the worker does not catch up. */
   public static final String NAME = "DrainedInTime";
 
   private DrainedInTime() {}

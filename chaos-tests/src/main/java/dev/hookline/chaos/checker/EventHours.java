@@ -3,8 +3,8 @@ package dev.hookline.chaos.checker;
 import dev.hookline.simulator.traffic.DeliverySpec;
 
 /**
- * Restates the rules of docs/reference/events.md#hourly-activity-per-person, independently of the
- * product's code.
+ * Computes an event's hour and lateness as docs/reference/events.md#hourly-activity-per-person
+ * defines them, independently of the production code.
  */
 final class EventHours {
 

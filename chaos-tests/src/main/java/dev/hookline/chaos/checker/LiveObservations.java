@@ -10,16 +10,19 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The input of the live checkers, recorded while the faults were in effect.
+ * The input of the checkers that verify the status, which was sampled while the faults were in
+ * effect.
  *
- * @param history already {@link DataLoss#weaken weakened} by any losses
+ * @param history the senders' history, after {@link DataLoss#weaken} has been applied for each data
+ *     loss
  * @param samples in the order of their times
  */
 public record LiveObservations(SenderHistory history, List<StatusSample> samples) {
 
   /**
-   * Returns these observations after a deliberate loss of data. It drops a sample during which the
-   * data was deleted, because its status may be from before and its rows from after.
+   * Returns these observations adjusted for an injected data loss. A sample that was in progress
+   * when the data was deleted is dropped, because it may combine the status from before with the
+   * rows from after.
    */
   public LiveObservations after(DataLoss loss) {
     Instant lostAt = loss.lostAt();
@@ -31,13 +34,16 @@ public record LiveObservations(SenderHistory history, List<StatusSample> samples
     return new LiveObservations(loss.weaken(history), consistent);
   }
 
-  /** Runs both live checkers and returns their violations. */
+  /** Runs {@link ClaimsAreTrue} and {@link StallIsReported}, and returns their violations. */
   public List<Violation> check() {
     return Stream.concat(ClaimsAreTrue.check(this).stream(), StallIsReported.check(this).stream())
         .toList();
   }
 
-  /** Returns the first 2xx of each event that had no row in a sample, the oldest first. */
+  /**
+   * Returns the first accepted attempt of each event that had no row when the sample was taken,
+   * oldest first.
+   */
   List<Attempt> waitingIn(StatusSample sample) {
     return sample.withoutRow().stream()
         .flatMap(identity -> firstAccepted(history.attempts(identity)).stream())

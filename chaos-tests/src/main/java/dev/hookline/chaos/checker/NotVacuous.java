@@ -7,7 +7,10 @@ import dev.hookline.simulator.traffic.SenderHistory;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Checks that there is something to check: a run that accepted nothing cannot lose anything. */
+/**
+ * Checks that the run accepted and stored some events, because otherwise all other checks would
+ * pass trivially.
+ */
 public final class NotVacuous implements Checker {
 
   @Override

@@ -15,9 +15,9 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Checks the rollup and the current state of the payments against the amounts and times that were
- * sent. Only the time of receipt, and the fate of an element with an unknown outcome, come from
- * ClickHouse.
+ * Checks the rollup and the current-state table of the workload's payment events against the
+ * amounts and times that were sent. Only two inputs come from ClickHouse: the time of receipt, and
+ * whether a payment with an unknown outcome was stored.
  */
 public final class PaymentsAgree {
   public static final String NAME = "PaymentsAgree";
@@ -32,7 +32,10 @@ public final class PaymentsAgree {
 
   private PaymentsAgree() {}
 
-  /** Reads both tables, and compares them. The worker must have caught up. */
+  /**
+   * Reads the rollup and the current-state table, and compares them with what was sent. The worker
+   * must have caught up.
+   */
   public static List<Violation> check(ClickHouseClient reader, Observations observed) {
     Map<String, Long> receipts = new HashMap<>();
     observed
@@ -58,7 +61,8 @@ public final class PaymentsAgree {
             .add(cents);
       }
     }
-    // The history has no order of the elements that share a time, so each of them is allowed.
+    // The history does not say which of several payments with the same time is the latest, so any
+    // of them is allowed.
     Map<String, List<Long>> allowed = new TreeMap<>();
     sums.forEach((window, cents) -> allowed.put(window, List.of(cents)));
     amountsByTime.forEach(

@@ -16,31 +16,35 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Checks that the status is not green during a stall: while an accepted event has waited for over a
- * minute, or over a tenth of the valid requests have been refused for a minute. The status gets
- * another 30 seconds to notice.
+ * Checks that the status is not green during a stall. The pipeline is stalled if an accepted event
+ * has waited for more than a minute, or if more than a tenth of the valid requests have been
+ * refused for a minute. The status has another 30 seconds to notice.
  */
 public final class StallIsReported {
 
-  /** The name in reports. */
+  /** The checker's name in reports. */
   public static final String NAME = "StallIsReported";
 
   private static final Duration MAX_UNREPORTED = Duration.ofSeconds(90);
   private static final double MAX_REFUSED_SHARE = 0.1;
 
   /**
-   * The share of refusals must be too high in each interval of this length. An average over the
-   * minute would take an outage of seven seconds for a stall.
+   * The length of the intervals in which the share of refusals is measured. It must be too high in
+   * every interval, because an average over the whole minute would mistake an outage of seven
+   * seconds for a stall.
    */
   private static final Duration INTERVAL = Duration.ofSeconds(10);
 
   /**
-   * A status is judged once it has been green for this long, because it may turn green just before
-   * the last rows of a backlog arrive, or in the gap between two faults.
+   * How long the status must have been green before it is checked. It may briefly be green just
+   * before the last rows of a backlog arrive, or between two faults.
    */
   private static final Duration MIN_GREEN = Duration.ofSeconds(10);
 
-  /** Something that had lasted for a time when a sample was green. */
+  /**
+   * How long an event had been waiting, or requests had been refused, at the time of a green
+   * sample.
+   */
   private record Delay(StatusSample sample, Duration duration, String subject, String verb) {
 
     Violation violation() {
@@ -53,7 +57,10 @@ public final class StallIsReported {
 
   private StallIsReported() {}
 
-  /** Returns at most two violations: for the longest wait, and for the longest refusals. */
+  /**
+   * Returns at most two violations, one for the longest-waiting event and one for the longest
+   * period of refusals.
+   */
   public static List<Violation> check(LiveObservations observed) {
     return longestDelays(observed)
         .filter(delay -> delay.duration().compareTo(MAX_UNREPORTED) > 0)
@@ -61,7 +68,10 @@ public final class StallIsReported {
         .toList();
   }
 
-  /** Returns the longest that an event had waited, or refusals had lasted, with a green status. */
+  /**
+   * Returns the longest time for which an event had been waiting, or requests had been refused,
+   * while the status was green.
+   */
   public static Duration longestUnreported(LiveObservations observed) {
     return longestDelays(observed)
         .map(Delay::duration)
@@ -119,7 +129,10 @@ public final class StallIsReported {
         .collect(Collectors.groupingBy(Attempt::endMillis, TreeMap::new, Collectors.toList()));
   }
 
-  /** Returns the first refusal of the intervals with too many that lead up to a time, if any do. */
+  /**
+   * Returns the first refused attempt in the unbroken series of intervals with too many refusals
+   * that ends at {@code time}. Returns empty if the last interval did not have too many.
+   */
   private static Optional<Attempt> startOfRefusals(
       NavigableMap<Long, List<Attempt>> requests, Instant time) {
     Optional<Attempt> first = Optional.empty();

@@ -5,8 +5,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What the status said at one moment, and which accepted events had no row. The rows are read after
- * the status, so an event without a row had none when the status answered either.
+ * The pipeline's status at one moment, with the accepted events that had no row yet. The rows are
+ * read after the status, so these events also had no row when the status was computed.
  *
  * @param startedAt before the status was requested, on the sender's clock
  * @param endedAt after the rows were read, on the sender's clock
@@ -23,7 +23,7 @@ public record StatusSample(
     Optional<Instant> countedUntil,
     Set<String> withoutRow) {
 
-  /** What a sample shows. */
+  /** The overall result of a sample. */
   public enum State {
     GREEN,
     /** A warning or an error. */

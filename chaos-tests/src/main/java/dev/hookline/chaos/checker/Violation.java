@@ -1,4 +1,7 @@
 package dev.hookline.chaos.checker;
 
-/** A checker's finding about a subject, such as an event's identity or a cell of an aggregate. */
+/**
+ * An error that a checker has found. The subject says where, for example by an event's identity or
+ * an aggregate's key.
+ */
 public record Violation(String checker, String subject, String text) {}

@@ -10,22 +10,23 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A period in which a gateway's clock was ahead of the senders' by an offset.
+ * A period in which a gateway's clock differed from the senders' clock by an offset.
  *
- * @param gateway its number, from 1
+ * @param gateway the gateway's number, starting at 1
  */
 public record WrongClock(int gateway, Instant from, Instant until, Duration offset) {
 
-  /** A process follows its host's clock with a delay. */
+  /** How long a process may take to notice that its host's clock was changed. */
   private static final Duration MAX_DELAY = Duration.ofSeconds(5);
 
   /**
-   * Returns the history with a copy, by the gateway's clock, of each attempt of an event that it
-   * may have accepted in this period. {@link RowTimes} then allows either time of receipt.
+   * Returns the history with a time-shifted copy of each attempt that the gateway may have accepted
+   * in this period. {@link RowTimeCheck} then accepts a time of receipt by either clock.
    */
   public SenderHistory addShiftedAttempts(SenderHistory history) {
     List<Attempt> attempts = new ArrayList<>(history.attempts());
-    // A reject has a row for each attempt, so a copy would ask for one more.
+    // Unreadable deliveries are not copied, because each of their attempts needs a row in the
+    // rejects, so a copy would require one row too many.
     history.specs().stream()
         .filter(spec -> spec.expectation() == Expectation.ROW)
         .flatMap(spec -> history.attempts(spec.identity()).stream())

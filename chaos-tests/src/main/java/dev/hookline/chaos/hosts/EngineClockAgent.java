@@ -11,21 +11,26 @@ import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 
 /**
- * A Java agent that makes the embedded ClickHouse follow its {@link HostClock}. The engine has its
- * own {@code clock_gettime}, which calls the kernel's vDSO through a pointer and so bypasses
- * libfaketime. The agent points that at libfaketime.
+ * A Java agent that makes the embedded ClickHouse follow its {@link HostClock}. ClickHouse has its
+ * own {@code clock_gettime}, which calls the kernel's vDSO through a function pointer and so
+ * bypasses libfaketime. The agent redirects that pointer to libfaketime.
  */
 public final class EngineClockAgent {
 
   private static final String FUNCTION = "clock_gettime";
   private static final int RTLD_LAZY = 1;
 
-  /** JNA unloads a library that nothing refers to. */
+  /**
+   * Keeps the engine's library loaded, because JNA unloads a library that is no longer referenced.
+   */
   private static NativeLibrary loaded;
 
   private EngineClockAgent() {}
 
-  /** Writes the agent's jar, and returns the JVM option. The class must be on the class path. */
+  /**
+   * Writes the agent's jar, and returns the {@code -javaagent} option for it. The jar has only a
+   * manifest, so this class must be on the class path.
+   */
   static String option(Path jar, Path engine) {
     Manifest manifest = new Manifest();
     manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
@@ -39,7 +44,10 @@ public final class EngineClockAgent {
     return "-javaagent:" + jar + "=" + engine;
   }
 
-  /** Loads the engine's library from the given path, and replaces the pointer in its data. */
+  /**
+   * Loads the engine's library from the given path, and replaces the vDSO function pointer in the
+   * library's writable memory.
+   */
   public static void premain(String engine) throws IOException {
     loaded = NativeLibrary.getInstance(engine);
     NativeLibrary process = NativeLibrary.getProcess();

@@ -12,8 +12,9 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * The wall clock of a host. Its processes load libfaketime, which adds the offset in a file. As on
- * a real machine, the monotonic clock does not change.
+ * The adjustable wall clock of a simulated host. The host's processes preload libfaketime, which
+ * reads an offset from a file and adds it to the real time. As on a real machine, the monotonic
+ * clock is not affected.
  */
 public final class HostClock {
 
@@ -43,7 +44,7 @@ public final class HostClock {
     return new HostClock(readable, List.of("JAVA_TOOL_OPTIONS=" + agent));
   }
 
-  /** Returns the installed library, or else downloads it. */
+  /** Returns the path of libfaketime, and downloads the library if it is not installed. */
   static Path library(Consumer<String> progress) {
     Path installed = Path.of("/", LIBRARY);
     return Files.exists(installed)
@@ -53,7 +54,10 @@ public final class HostClock {
             .resolve(LIBRARY);
   }
 
-  /** Sets how far the clock is ahead. Running processes follow within two seconds. */
+  /**
+   * Sets how far the clock is ahead of the real time. Running processes see the change within two
+   * seconds.
+   */
   public void setOffset(Duration offset) {
     PrivateFile.write(offsetFile, "%+d\n".formatted(offset.toSeconds()));
   }
@@ -67,7 +71,8 @@ public final class HostClock {
                 "FAKETIME_TIMESTAMP_FILE=" + offsetFile,
                 "FAKETIME_CACHE_DURATION=1",
                 "FAKETIME_DONT_FAKE_MONOTONIC=1",
-                // With this workaround for older systems, each timed wait of a JVM ends at once.
+                // Disables a workaround for older systems that makes every timed wait in a JVM
+                // return at once.
                 "FAKETIME_FORCE_MONOTONIC_FIX=0",
                 "NO_FAKE_STAT=1"));
     prefix.addAll(variables);

@@ -14,12 +14,12 @@ import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Gives each process of a stack a network namespace as its host. The suite's own {@link
- * PrivateNetwork} routes between them, so every packet passes the place where a {@link
- * NetworkPartition} drops it. All hosts share the file system.
+ * Simulates a separate host for each process of a stack, by giving it its own network namespace.
+ * All traffic between hosts is routed through the suite's {@link PrivateNetwork}, where a {@link
+ * NetworkPartition} can drop it. All hosts share the file system.
  *
- * <p>A namespace has no name. An idle child process keeps it, so it ends with this JVM, however
- * that ends.
+ * <p>The namespaces are anonymous. Each is kept alive by an idle child process, its keeper, so it
+ * disappears when this JVM ends, even after a crash.
  */
 public final class Hosts implements AutoCloseable {
 
@@ -31,7 +31,10 @@ public final class Hosts implements AutoCloseable {
   private static final String START_ROUTER =
       "echo 1 >/proc/sys/net/ipv4/ip_forward; ip address replace " + SUITE_ADDRESS + " dev lo";
 
-  /** Takes the host's number and its keeper's pid. Without a default route, DNS fails at once. */
+  /**
+   * The script that connects a host to the router, formatted with the host's number and the pid of
+   * its keeper process. It sets no default route, so DNS lookups fail at once.
+   */
   private static final String CONNECT =
       """
       ip link add host%1$d type veth peer name eth0 netns %2$d
@@ -60,8 +63,8 @@ public final class Hosts implements AutoCloseable {
   /**
    * Creates the hosts. This JVM must run in a {@link PrivateNetwork}.
    *
-   * @param names the names of their processes
-   * @param clocks the clocks that can be set, by host; that slows each reading of them
+   * @param names the name of each host's process
+   * @param clocks the adjustable clocks by host name; reading such a clock is slower than usual
    */
   public static Hosts create(Path directory, List<String> names, Map<String, HostClock> clocks) {
     if (!PrivateNetwork.isEntered()) {
@@ -114,7 +117,7 @@ public final class Hosts implements AutoCloseable {
     CommandOutput.check(directory, TIMEOUT, List.of("sh", "-ec", script));
   }
 
-  /** Returns the host of a process. One without a host of its own runs beside the suite. */
+  /** Returns the host of a process, or the suite's own host if the process has no separate one. */
   public Host host(String name) {
     return names.contains(name)
         ? new Host("10.77." + number(name) + ".2", program -> command(name, program))
@@ -132,12 +135,15 @@ public final class Hosts implements AutoCloseable {
     return command;
   }
 
-  /** Returns the clock of a host that was created with one. */
+  /** Returns a host's adjustable clock. The host must have been created with one. */
   public HostClock clock(String name) {
     return Objects.requireNonNull(clocks.get(name), name + " has the machine's clock");
   }
 
-  /** Replaces a host whose process is dead by one that knows none of its connections. */
+  /**
+   * Simulates a reboot by recreating a host's namespace, which discards its TCP connections. The
+   * host's process must be dead.
+   */
   public void reboot(String name) {
     remove(name);
     add(name);

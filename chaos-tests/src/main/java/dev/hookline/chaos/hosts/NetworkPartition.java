@@ -10,15 +10,18 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 
 /**
- * Drops packets in both directions, so that neither side gets an error. Each partition is a table
- * of nftables, which lets several exist at once.
+ * A network partition that silently drops packets in both directions, so that neither side gets an
+ * error. Each partition is a separate nftables table, so several can exist at once.
  */
 public final class NetworkPartition {
 
   private static final AtomicInteger NUMBERS = new AtomicInteger();
   private static final Pattern COUNTER = Pattern.compile("counter packets (\\d+)");
 
-  /** The first hook sees the hosts' packets, and the second the suite's own. */
+  /**
+   * The nftables rules. The prerouting hook filters the hosts' packets, and the output hook filters
+   * the suite's own.
+   */
   private static final String TABLE =
       """
       table ip %1$s {
@@ -55,7 +58,7 @@ public final class NetworkPartition {
         .sum();
   }
 
-  /** Lets the packets pass again. Call it once. */
+  /** Ends the partition. Call it only once. */
   public void heal() {
     nft("delete table ip " + table);
     healed = true;

@@ -30,7 +30,10 @@ public final class PrivateNetwork {
   private static final String NEEDS =
       "--hosts needs root, and the packages nftables, iproute2 and util-linux";
 
-  /** A killed process leaves libfaketime's files in /dev/shm, so the run gets its own. */
+  /**
+   * The commands that set up the new namespaces. The run gets its own /dev/shm, because a killed
+   * process leaves libfaketime's files there.
+   */
   private static final String SETUP = "mount -t tmpfs tmpfs /dev/shm && ip link set lo up";
 
   private static final String PROBE =
@@ -44,7 +47,7 @@ public final class PrivateNetwork {
     return outer != null && !outer.equals(namespaceOf("self"));
   }
 
-  /** Returns what this machine lacks, or empty if it can run hosts. */
+  /** Returns why this machine cannot run simulated hosts, or empty if it can. */
   public static Optional<String> unavailableReason() {
     for (String program : List.of("nft", "ip", "unshare", "nsenter")) {
       if (Executables.find(program).isEmpty()) {
@@ -57,8 +60,9 @@ public final class PrivateNetwork {
   }
 
   /**
-   * Downloads the programs of a stack, which the new JVM cannot do, and returns the command that
-   * starts it on this JVM's class path. It ends with the thread that starts it.
+   * Returns the command that runs a main class in a new network namespace, with this JVM's class
+   * path. The stack's programs are downloaded first, because the new JVM has no network access. The
+   * new JVM is killed when the thread that started it ends.
    *
    * @throws StandaloneException if this machine cannot run hosts, or a download fails
    */

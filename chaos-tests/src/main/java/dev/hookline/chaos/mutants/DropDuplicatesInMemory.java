@@ -7,7 +7,10 @@ import org.apache.flink.api.common.functions.OpenContext;
 import org.apache.flink.streaming.api.functions.KeyedProcessFunction;
 import org.apache.flink.util.Collector;
 
-/** Deduplicates with a set on the heap, which a restart empties. */
+/**
+ * A deliberately broken deduplication that keeps the seen events in a set on the heap, so that it
+ * forgets them at a restart.
+ */
 final class DropDuplicatesInMemory
     extends KeyedProcessFunction<String, EncodedEvent, EncodedEvent> {
   private static final long serialVersionUID = 1L;

@@ -31,12 +31,12 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
-/** Runs the product's gateway in this JVM, optionally with a mutant's publisher. */
+/** Runs the real gateway in this JVM, optionally with the broken publisher of a {@link Mutant}. */
 final class EmbeddedGateway implements AutoCloseable {
 
   static final String SECRET = "mutants-secret";
 
-  /** The timeouts are short, so that a short fault outlasts them. */
+  /** The Kafka timeouts, which are short so that even a brief fault exceeds them. */
   private static final PublishTimeouts TIMEOUTS =
       new PublishTimeouts(
           Duration.ofSeconds(1),

@@ -22,8 +22,8 @@ import org.apache.flink.util.OutputTag;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the job from deduplication to sink in Flink's test harnesses. The caller decides when a
- * checkpoint completes and when the task dies.
+ * Runs the job's deduplication and sink in Flink's operator test harnesses, so that the caller
+ * decides when a checkpoint completes and when the task crashes.
  *
  * @param <C> the sink's committable
  */
@@ -61,7 +61,7 @@ final class JobTask<C> implements AutoCloseable {
                 new CommitterOperatorFactory<>(commits, false, true));
   }
 
-  /** Returns the product's deduplication. */
+  /** Returns the real deduplication function. */
   static DropDuplicates dropDuplicates() {
     return new DropDuplicates(
         () -> HORIZON.multipliedBy(2),

@@ -11,12 +11,18 @@ import java.util.List;
 import java.util.Random;
 import org.apache.flink.api.connector.sink2.Sink;
 
-/** Runs the mutants of deduplication, sink and view, each under the fault that exposes it. */
+/**
+ * Runs the {@linkplain Mutant mutants} of the deduplication, the sink and the materialized view,
+ * each under the fault that exposes its bug.
+ */
 final class JobTrials {
 
   private static final int EVENTS = 120;
 
-  /** The size does not divide {@link #EVENTS}, so the buffer is not empty at a checkpoint. */
+  /**
+   * The size of the mutant sink's buffer. It does not divide {@link #EVENTS}, so the buffer is not
+   * empty at a checkpoint.
+   */
   private static final int BUFFER_SIZE = 50;
 
   private interface Scenario {
@@ -51,7 +57,10 @@ final class JobTrials {
     }
   }
 
-  /** The task dies after a checkpoint, and every event was redelivered meanwhile. */
+  /**
+   * Runs the scenario in which the task crashes after a checkpoint, and every event is then
+   * delivered again.
+   */
   private static void dedupInMemory(TrialDatabase database, PingGenerator pings, boolean mutated)
       throws Exception {
     var dedup = mutated ? new DropDuplicatesInMemory() : JobTask.dropDuplicates();
@@ -68,7 +77,10 @@ final class JobTrials {
     }
   }
 
-  /** The task fails after a checkpoint and resumes with the records that it had not read before. */
+  /**
+   * Runs the scenario in which the task crashes after a checkpoint, and resumes with the records
+   * that it had not read before.
+   */
   private static void plainList(TrialDatabase database, PingGenerator pings, boolean mutated)
       throws Exception {
     Sink<EncodedEvent> sink =
@@ -86,7 +98,7 @@ final class JobTrials {
     }
   }
 
-  /** ClickHouse stores the block, but the response is lost. */
+  /** Runs the scenario in which ClickHouse stores a block, but its response is lost. */
   private static void blockRebuilt(TrialDatabase database, PingGenerator pings, boolean mutated)
       throws Exception {
     Sink<EncodedEvent> sink =
@@ -98,8 +110,9 @@ final class JobTrials {
   }
 
   /**
-   * The response to an insert is lost, so the sink sends the block again. The view is created while
-   * the job runs, because the sink would reject it at its start.
+   * Runs the scenario in which the response to an insert is lost, so that the sink sends the block
+   * again. The broken view is created while the job runs, because the sink would refuse to start
+   * with it.
    */
   private static void naiveView(TrialDatabase database, PingGenerator pings, boolean mutated)
       throws Exception {

@@ -3,7 +3,10 @@ package dev.hookline.chaos.mutants;
 import java.util.List;
 import java.util.Locale;
 
-/** A deliberately broken version of the product. Each of the named checkers must catch it. */
+/**
+ * A deliberately broken version of Hookline, which shows that the checkers can detect a bug. Each
+ * constant names the checkers that must catch it.
+ */
 public enum Mutant {
   /** The gateway responds with a 2xx before Kafka has acknowledged the record. */
   RESPOND_WITHOUT_KAFKA("NoLoss"),
@@ -15,13 +18,21 @@ public enum Mutant {
   PLAIN_LIST_WITHOUT_FLUSH("NoLoss"),
   /** The sink retries with a new block, which has a new token. */
   BLOCK_REBUILT_INSTEAD_OF_RESENT("NoDuplicates", "ViewsAgree"),
-  /** A SummingMergeTree without the block in its key counts the events. */
+  /**
+   * Events are counted in a SummingMergeTree whose key lacks the block, so a resent block counts
+   * twice.
+   */
   VIEW_WITHOUT_BLOCK_IN_KEY("ViewsAgree"),
-  /** A rollup adds each new typed row to a stored sum. */
+  /**
+   * A rollup adds each new typed row to a stored sum, so a row that is written twice counts twice.
+   */
   ROLLUP_THAT_ADDS("PaymentsAgree"),
-  /** The status takes a running job for one that writes, however old its last checkpoint is. */
+  /** The status assumes that a running job is writing, however old its last checkpoint is. */
   RUNNING_MEANS_WRITING("StallIsReported"),
-  /** An audit claims the time of its start, although it left out what the job had not read. */
+  /**
+   * An audit reports the data as complete up to its start time, although it skipped the records
+   * that the job had not read.
+   */
   COMPLETE_UNTIL_THE_AUDIT("ClaimsAreTrue");
 
   @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable

@@ -7,7 +7,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 
-/** Runs every mutant and its control. */
+/**
+ * Runs every {@link Mutant} together with its control, which is the correct version under the same
+ * fault.
+ */
 public final class Mutants {
 
   private Mutants() {}

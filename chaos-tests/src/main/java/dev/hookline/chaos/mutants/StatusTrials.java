@@ -31,9 +31,9 @@ import java.util.Random;
 import java.util.stream.IntStream;
 
 /**
- * Runs the mutants of the status on a job that has written some events and then stalls. The status
- * reads a real ClickHouse. A stub answers for the gateway and for Flink, so that a stall of minutes
- * needs no wait.
+ * Runs the {@linkplain Mutant mutants} of the pipeline's status against a job that has written some
+ * events and then stalls. The status reads a real ClickHouse. A stub answers for the gateway and
+ * for Flink, so that a stall of minutes needs no wait.
  */
 final class StatusTrials {
 
@@ -43,7 +43,10 @@ final class StatusTrials {
   private static final int SAMPLES = 2;
   private static final Duration SAMPLE_INTERVAL = Duration.ofSeconds(15);
 
-  /** An audit that has just passed, up to the first record that the job has not committed. */
+  /**
+   * Inserts an audit that has just passed and covers the data up to the first record that the job
+   * has not committed.
+   */
   private static final Sql AUDIT =
       Sql.of(
           """
@@ -105,14 +108,20 @@ final class StatusTrials {
         check(LONG_STALL, List.of()));
   }
 
-  /** The stall is still too short to be reported, so the status is green. */
+  /**
+   * Runs {@link Mutant#COMPLETE_UNTIL_THE_AUDIT} during a stall that is still too short to be
+   * reported, so that the status is green.
+   */
   private Trial completeUntilTheAudit() {
     List<Violation> control = check(SHORT_STALL, List.of());
     database.run(COMPLETE_UNTIL_THE_AUDIT);
     return new Trial(Mutant.COMPLETE_UNTIL_THE_AUDIT, check(SHORT_STALL, List.of()), control);
   }
 
-  /** Samples the status as it is when the job has been stalled for a time, and checks it. */
+  /**
+   * Samples the status as it would be after the job has been stalled for the given time, and
+   * returns the checkers' violations.
+   */
   private List<Violation> check(Duration stall, List<Observation> mutation) {
     StatusSampler sampler =
         new StatusSampler(

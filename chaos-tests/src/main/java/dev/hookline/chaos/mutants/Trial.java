@@ -10,7 +10,10 @@ import java.util.List;
  */
 public record Trial(Mutant mutant, List<Violation> violations, List<Violation> controlViolations) {
 
-  /** Returns an empty list if the mutant was caught and the control passed. */
+  /**
+   * Returns a message for each checker that missed the mutant, and one if the control had a
+   * violation. An empty list means that the trial passed.
+   */
   public List<String> failures() {
     List<String> failures = new ArrayList<>();
     for (String checker : mutant.caughtBy()) {

@@ -25,7 +25,10 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
-/** A new database with the product's schema and blocked merges. The sink reaches it by a proxy. */
+/**
+ * A new database for one trial, with Hookline's schema and with merges blocked. The sink connects
+ * to it through a {@link FaultyProxy}.
+ */
 final class TrialDatabase implements AutoCloseable {
 
   private static final AtomicInteger NUMBERS = new AtomicInteger();

@@ -15,7 +15,7 @@ import org.awaitility.core.ConditionTimeoutException;
  */
 public final class Await {
 
-  /** Long enough for a recovery on a slow machine. */
+  /** The default timeout, which is long enough for a recovery on a slow machine. */
   static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   private Await() {}
@@ -26,8 +26,8 @@ public final class Await {
   }
 
   /**
-   * Polls until the query has a value. A failed query is retried, because a component may be
-   * starting.
+   * Polls until the query returns a value. A query that throws is retried, because a component may
+   * still be starting.
    */
   static <T> T value(String description, Duration timeout, Callable<Optional<T>> query)
       throws FaultHadNoEffectException, InterruptedException {

@@ -11,14 +11,20 @@ import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.util.List;
 
-/** Steps the clock of a host while its process runs, and steps it back to heal. */
+/**
+ * Sets a host's clock forward or back while its process runs, and resets the clock to heal the
+ * fault.
+ */
 final class ClockInjector implements FaultInjector {
 
   private static final List<Duration> OFFSETS =
       List.of(
           Duration.ofMinutes(10), Duration.ofMinutes(-10), Duration.ofDays(2), Duration.ofDays(-2));
 
-  /** Reading a clock takes time. This is far below each offset. */
+  /**
+   * The allowed error when a process's clock is read, which takes time. It is far below the
+   * smallest offset.
+   */
   private static final Duration TOLERANCE = Duration.ofMinutes(2);
 
   private final ChaosStack stack;
@@ -51,7 +57,10 @@ final class ClockInjector implements FaultInjector {
                 < 0);
   }
 
-  /** Asks the process itself for the time. A JVM writes it above a thread dump. */
+  /**
+   * Returns the time as the process sees it, from {@code now()} for ClickHouse and from the header
+   * of a thread dump for a JVM.
+   */
   private Instant readClock() {
     if (service.equals(stack.clickHouse())) {
       String seconds = stack.sql().text("SELECT toUnixTimestamp(now())", "TSV");

@@ -35,7 +35,10 @@ final class DamagedCheckpointInjector extends DataLossInjector {
     return newest.getFileName() + " was truncated to " + Files.size(newest) + " bytes; " + start();
   }
 
-  /** With a standby, Flink reads a checkpoint's metadata from this file. */
+  /**
+   * Returns the newest checkpoint file in the high-availability storage, from which Flink reads a
+   * checkpoint's metadata if it runs with a standby JobManager.
+   */
   private Path newestCheckpoint() throws FaultHadNoEffectException, IOException {
     try (Stream<Path> files = Files.walk(stack.job().haStorage())) {
       return files
@@ -45,7 +48,10 @@ final class DamagedCheckpointInjector extends DataLossInjector {
     }
   }
 
-  /** Starts Flink, as a supervisor does before anybody has noticed the damage. */
+  /**
+   * Restarts Flink, as a supervisor would before anybody has noticed the damage, and waits until
+   * the JobManagers have exited.
+   */
   private String start() throws FaultHadNoEffectException, InterruptedException {
     FlinkCluster flink = stack.job().cluster();
     try {

@@ -21,7 +21,10 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Deletes a component's data, and heals with the product's {@link Recovery}. */
+/**
+ * Base class for faults that destroy a component's data. They are healed by running Hookline's
+ * {@link Recovery}.
+ */
 abstract class DataLossInjector implements FaultInjector {
 
   private static final Duration REPLAY_TIMEOUT = Duration.ofMinutes(5);
@@ -46,10 +49,13 @@ abstract class DataLossInjector implements FaultInjector {
   /** Causes the loss with {@link #recordWritten} and {@link #delete}, and returns the evidence. */
   abstract String lose() throws FaultHadNoEffectException, IOException, InterruptedException;
 
-  /** Starts what an operator must start before the recovery. */
+  /** Starts the components that an operator would have to start before running the recovery. */
   abstract void replace();
 
-  /** Runs while the recovery has stopped the job. */
+  /**
+   * Restores data, such as a backup, while the recovery has the job stopped. Does nothing by
+   * default.
+   */
   void restore() {}
 
   /** Returns whether accepted events may be lost permanently. */
@@ -69,17 +75,20 @@ abstract class DataLossInjector implements FaultInjector {
     return Long.parseLong(stack.sql().text("SELECT count() FROM v_events", "TSV").strip());
   }
 
-  /** Records what must be in ClickHouse again after the recovery. */
+  /**
+   * Records the events and rejects that ClickHouse has now, all of which must be there after the
+   * recovery.
+   */
   final void recordWritten() {
     written = stack.sql().text(WRITTEN, "TSVRaw").lines().toList();
   }
 
-  /** Records that the data is lost from now on. */
+  /** Records the current time as the time of the data loss. */
   final void recordLoss() {
     lostAt = Instant.now();
   }
 
-  /** Deletes a directory of the stack, whose process must be dead. */
+  /** Deletes a component's data directory. The component's process must be dead. */
   final void delete(String directory) throws FaultHadNoEffectException, IOException {
     Path path = stack.directory().data(directory);
     if (!Files.isDirectory(path)) {
@@ -116,8 +125,9 @@ abstract class DataLossInjector implements FaultInjector {
     try (ErasureService erasures =
         new ErasureService(stack.sql(), ErasureConfig.NONE, OutboxConfig.NONE)) {
       replace();
-      // The sender goes on, so without merges each step would have more parts to read than the
-      // last. A recovery merges duplicates away in any case, and the ledger still shows new ones.
+      // Deliveries continue during the recovery, so without merges each step would have more parts
+      // to read than the last. A recovery merges duplicates away in any case, and the ledger still
+      // shows new ones.
       MergeBlocker.allowMergesOfEvents(stack.sql());
       return new Recovery(
               stack.connections(), stack.sql(), erasures, stack.job(), REPLAY_TIMEOUT, this::onStep)

@@ -18,7 +18,9 @@ final class DataLossInjectors {
 
   private DataLossInjectors() {}
 
-  /** Loses ClickHouse's data some time after a backup. The job keeps running with its state. */
+  /**
+   * Deletes ClickHouse's data some time after a backup, while the job keeps running with its state.
+   */
   static final class ClickHouse extends DataLossInjector {
 
     private final BackupService backups;
@@ -57,13 +59,14 @@ final class DataLossInjectors {
     @Override
     void restore() {
       backups.restore(backups.find(BackupService.LATEST), this::onStep);
-      // A backup does not copy all tables at the same instant, so a user's views need this too.
+      // A backup does not copy all tables at the same instant, so the targets of these views must
+      // be refilled, like those of a user's views.
       Ledger.refill(stack.sql());
       new BreakableView(stack.sql()).refill();
     }
   }
 
-  /** Kills all of Flink, and loses its checkpoints and savepoints. */
+  /** Kills all Flink processes, and deletes the checkpoints and savepoints. */
   static final class FlinkState extends DataLossInjector {
 
     FlinkState(ChaosStack stack, Consumer<DataLoss> losses) {
@@ -85,10 +88,10 @@ final class DataLossInjectors {
     }
   }
 
-  /** Loses Kafka's data. Flink is killed first, so that some records are only in Kafka. */
+  /** Deletes Kafka's data. Flink is killed first, so that some records exist only in Kafka. */
   static final class Kafka extends DataLossInjector {
 
-    /** About two seconds of deliveries. */
+    /** The number of unread records to wait for, which is about two seconds of deliveries. */
     private static final int MIN_UNREAD_RECORDS = 40;
 
     Kafka(ChaosStack stack, Consumer<DataLoss> losses) {

@@ -1,6 +1,9 @@
 package dev.hookline.chaos.nemesis;
 
-/** A fault found no process or had no proven effect, so the schedule is inconclusive. */
+/**
+ * Thrown if a fault found no process to hit, or if its effect could not be verified. The schedule
+ * is then inconclusive.
+ */
 public final class FaultHadNoEffectException extends Exception {
 
   private static final long serialVersionUID = 1L;

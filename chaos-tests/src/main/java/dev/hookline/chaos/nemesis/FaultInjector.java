@@ -5,12 +5,13 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Injects one fault, once. Every step has a timeout. Steps that return a string return the evidence
- * of the effect, which may be empty. They throw {@link FaultHadNoEffectException} if it is missing.
+ * Injects a single fault, verifies its effect and heals it. Every step has a timeout. A step that
+ * returns a string returns a description of the observed effect, which may be empty, and throws
+ * {@link FaultHadNoEffectException} if the effect was not observed.
  */
 public interface FaultInjector {
 
-  /** Injects the fault. */
+  /** Injects the fault, and returns the evidence of its effect. */
   String inject() throws FaultHadNoEffectException, IOException, InterruptedException;
 
   /** Verifies the effect at the end of the fault's duration. */
@@ -27,12 +28,12 @@ public interface FaultInjector {
     return "";
   }
 
-  /** Returns the time of the effect, if that was well before {@link #inject} ended. */
+  /** Returns when the fault took effect, if that was well before {@link #inject} returned. */
   default Optional<Instant> injectedAt() {
     return Optional.empty();
   }
 
-  /** Returns the time of healing, if that was well before {@link #heal} was called. */
+  /** Returns when the fault ended, if that was well before {@link #heal} was called. */
   default Optional<Instant> healedAt() {
     return Optional.empty();
   }

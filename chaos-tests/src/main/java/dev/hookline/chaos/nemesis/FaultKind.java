@@ -3,10 +3,10 @@ package dev.hookline.chaos.nemesis;
 import java.util.Collections;
 import java.util.Set;
 
-/** A kind of fault, which is either the pipeline's or a plugin's. */
+/** A kind of fault, such as killing Kafka. It is either built in or added by a plugin. */
 public sealed interface FaultKind permits PipelineFault, HostFault, PluginFault {
 
-  /** The stack that a kind needs. */
+  /** The stack configuration that a kind of fault needs. */
   enum Requirement {
     ANY,
     ONE_BROKER,
@@ -18,12 +18,12 @@ public sealed interface FaultKind permits PipelineFault, HostFault, PluginFault 
   /** Returns the name in commands and reports, such as {@code kill-kafka}. */
   String label();
 
-  /** Returns the stack that this kind needs. */
+  /** Returns the stack configuration that this kind of fault needs. */
   default Requirement requirement() {
     return Requirement.ANY;
   }
 
-  /** Returns what this kind affects or depends on. */
+  /** Returns the components that this kind of fault affects or depends on. */
   Set<Resource> resources();
 
   /** Returns whether both kinds can take effect at the same time. */
@@ -31,12 +31,17 @@ public sealed interface FaultKind permits PipelineFault, HostFault, PluginFault 
     return Collections.disjoint(resources(), other.resources());
   }
 
-  /** Returns whether a component loses its data, so that only the product's recovery heals it. */
+  /**
+   * Returns whether this kind of fault destroys data, so that only Hookline's recovery can heal it.
+   */
   default boolean losesData() {
     return false;
   }
 
-  /** Returns whether this kind lasts until a stall must have been reported. */
+  /**
+   * Returns whether this kind of fault lasts so long that the status must report any stall it
+   * causes.
+   */
   default boolean isLong() {
     return false;
   }

@@ -20,8 +20,9 @@ public record FaultResult(
     boolean injectorFailed) {
 
   /**
-   * Returns the start of the job's recovery time. Without a proven effect it is the time of
-   * healing, so that an earlier checkpoint does not count as the recovery.
+   * Returns the time from which the job's recovery is measured. This is the injection if the job
+   * can recover while the fault lasts, and otherwise the healing. It is also the healing if the
+   * fault had no verified effect, so that an earlier checkpoint does not count as the recovery.
    */
   public Instant recoveryStart() {
     return tookEffect && fault.kind().recoversWithoutHealing() ? injectedAt : healedAt;

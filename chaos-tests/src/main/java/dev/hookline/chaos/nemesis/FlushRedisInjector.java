@@ -7,7 +7,10 @@ import redis.clients.jedis.Jedis;
 /** Deletes all keys in Redis. */
 final class FlushRedisInjector implements FaultInjector.OneShot {
 
-  /** A script runs atomically, so no gateway adds a key between the counts. */
+  /**
+   * A Lua script that counts the keys, deletes them and counts again. It runs atomically, so no
+   * gateway can add a key in between.
+   */
   private static final String FLUSH =
       "return {redis.call('DBSIZE'), redis.call('FLUSHALL'), redis.call('DBSIZE')}";
 

@@ -36,7 +36,10 @@ public enum HostFault implements FaultKind {
   CORRUPT_SEGMENT(KAFKA),
   DAMAGE_CHECKPOINT(Resource.values());
 
-  /** The duration of a {@linkplain #isLong long} fault. A stall must be reported within 90 s. */
+  /**
+   * The duration of a {@linkplain #isLong long} fault. It exceeds the 90 s within which the status
+   * must report a stall.
+   */
   public static final Duration LONG_DURATION = Duration.ofSeconds(100);
 
   @SuppressWarnings("ImmutableEnumChecker") // Set.of is immutable

@@ -10,7 +10,10 @@ import java.util.List;
 /** Cuts one insert of the job in the middle of its body, or drops the response to it. */
 final class InsertInjector implements FaultInjector.OneShot {
 
-  /** Events are listed twice, because only events are written exactly once. */
+  /**
+   * The tables whose inserts may be hit. The events table is listed twice to be chosen more often,
+   * because it is the only one that is written exactly once.
+   */
   private static final List<String> TABLES =
       List.of(EventRows.TABLE, EventRows.TABLE, HourRows.TABLE, RejectRows.TABLE);
 
@@ -38,7 +41,10 @@ final class InsertInjector implements FaultInjector.OneShot {
         : "the 200 response to an insert into " + table + " was dropped";
   }
 
-  /** Disarms the proxy. After a timeout it would otherwise hit an insert of a later step. */
+  /**
+   * Cancels the fault if it has not been applied yet, because it would otherwise hit an insert of a
+   * later step.
+   */
   @Override
   public void heal() {
     if (armed != null) {

@@ -13,7 +13,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Injects the operations that restart the whole job. Each verifies that the job kept its state. */
+/**
+ * The injectors for operations that restart the whole job: downtime, a savepoint and rescaling.
+ * Each verifies that the job kept its state.
+ */
 final class JobInjectors {
 
   private JobInjectors() {}
@@ -35,7 +38,10 @@ final class JobInjectors {
     return name(Await.reply("the job to restore a checkpoint", flink::restoredFrom));
   }
 
-  /** Returns the last segment of a location, because Flink writes both file:/ and file:///. */
+  /**
+   * Returns the last path segment of a checkpoint's location. Whole locations cannot be compared,
+   * because Flink writes both file:/ and file:///.
+   */
   private static String name(String location) {
     return Path.of(location).getFileName().toString();
   }
@@ -88,7 +94,10 @@ final class JobInjectors {
   /** Stops the job with a savepoint, and restarts it from there. */
   static final class Savepoint implements FaultInjector {
 
-    /** After a recovery a task may not be ready for a savepoint yet. */
+    /**
+     * The number of attempts to take a savepoint, because a task may not be ready for one just
+     * after a recovery.
+     */
     private static final int MAX_ATTEMPTS = 3;
 
     private static final Duration STOP_TIMEOUT = Duration.ofMinutes(4);

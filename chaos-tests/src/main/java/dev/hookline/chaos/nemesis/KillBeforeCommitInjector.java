@@ -15,10 +15,13 @@ import java.util.Optional;
  */
 final class KillBeforeCommitInjector implements FaultInjector.OneShot {
 
-  /** The sink's client times out after 20 s, so it may have abandoned an older request. */
+  /**
+   * The maximum age of a held insert that still counts as pending. The sink's client times out
+   * after 20 s, so it may have abandoned an older request.
+   */
   private static final Duration MAX_INSERT_AGE = Duration.ofSeconds(15);
 
-  /** Flink normally reports a completed checkpoint within 0.2 s. */
+  /** How long to wait for Flink to report a completed checkpoint, which normally takes 0.2 s. */
   private static final Duration REPORT_TIMEOUT = Duration.ofSeconds(5);
 
   private final ChaosStack stack;
@@ -59,8 +62,9 @@ final class KillBeforeCommitInjector implements FaultInjector.OneShot {
   }
 
   /**
-   * Returns the checkpoint of a held insert, if it completed after the hold began. An insert of an
-   * earlier checkpoint is released, because it blocks all later checkpoints.
+   * Makes the proxy hold inserts of events, and returns the id of the checkpoint to which a held
+   * insert belongs. Returns empty until that is a checkpoint that completed after the hold began.
+   * An insert of an earlier checkpoint is released, because it would block all later checkpoints.
    */
   private Optional<Long> holdInsert() {
     if (hold == null || hold.isReleased()) {

@@ -29,10 +29,16 @@ final class KillBeforeResponseInjector implements FaultInjector.OneShot {
   private static final int MAX_KILLS = 3;
   private static final Duration KAFKA_DELAY = Duration.ofMillis(1500);
 
-  /** Senders alternate between the gateways, so this many records nearly always include both. */
+  /**
+   * The number of new records to wait for before the kill. Senders alternate between the gateways,
+   * so this many nearly always include records of both.
+   */
   private static final int BURST_RECORDS = 6;
 
-  /** A burst takes 1.5 s, unless a producer must reconnect. Then the wait starts again. */
+  /**
+   * How long to wait for these records before starting over. They normally take 1.5 s, unless a
+   * producer has to reconnect.
+   */
   private static final Duration BURST_TIMEOUT = Duration.ofSeconds(5);
 
   private static final Duration MAX_IDLE_TIME = Duration.ofSeconds(10);
@@ -90,7 +96,10 @@ final class KillBeforeResponseInjector implements FaultInjector.OneShot {
             .formatted(MAX_KILLS, gateway.name()));
   }
 
-  /** Delays Kafka's traffic, and returns the next records' offsets. A timeout ends the delay. */
+  /**
+   * Delays Kafka's traffic, waits for a burst of new records, and returns their offsets. After a
+   * timeout, it ends the delay and returns empty.
+   */
   private Optional<OffsetRanges> delayBurst(WebhookLog log) {
     if (!isProducerConnected()) {
       return Optional.empty();

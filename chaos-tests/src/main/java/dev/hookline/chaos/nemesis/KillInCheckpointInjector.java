@@ -20,7 +20,10 @@ final class KillInCheckpointInjector implements FaultInjector.OneShot {
 
   private static final int MAX_KILLS = 3;
 
-  /** Flink detects a lost TaskManager after 5 s; the rest is margin. */
+  /**
+   * How long to wait for the checkpoint's outcome. Flink detects a lost TaskManager after 5 s, and
+   * the rest is a margin.
+   */
   private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(30);
 
   private static final String FAILED = "FAILED";
@@ -56,7 +59,10 @@ final class KillInCheckpointInjector implements FaultInjector.OneShot {
     return kill.taskManager() + " was killed during checkpoint " + kill.checkpoint();
   }
 
-  /** Kills a TaskManager. The restart is asynchronous: ClickHouse is paused until this returns. */
+  /**
+   * Kills a TaskManager and restarts it in the background, because ClickHouse stays paused until
+   * this method returns.
+   */
   private void kill(String resourceId) {
     ManagedService taskManager = stack.job().cluster().taskManager(resourceId);
     taskManager.kill();

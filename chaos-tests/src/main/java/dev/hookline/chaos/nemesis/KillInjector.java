@@ -24,7 +24,7 @@ public final class KillInjector implements FaultInjector {
     return pid;
   }
 
-  /** Restarts a process, unless it is null or runs. */
+  /** Restarts a process if it is dead. Does nothing for null. */
   public static void restartIfDead(@Nullable ManagedService service) {
     if (service != null && !service.isAlive()) {
       service.restart();

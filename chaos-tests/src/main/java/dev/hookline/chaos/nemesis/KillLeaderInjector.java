@@ -42,7 +42,10 @@ final class KillLeaderInjector implements FaultInjector {
     }
   }
 
-  /** Returns the ids of the leading brokers, by their number of partitions, descending. */
+  /**
+   * Returns the ids of the brokers that lead a partition, starting with the broker that leads the
+   * most.
+   */
   private static List<Integer> leaders(Admin admin) throws IOException, InterruptedException {
     var topic = admin.describeTopics(Set.of(Topics.WEBHOOK_EVENTS)).topicNameValues();
     Map<Integer, Integer> counts = new TreeMap<>();

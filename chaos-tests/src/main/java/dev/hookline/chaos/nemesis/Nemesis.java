@@ -21,7 +21,10 @@ import java.util.function.Function;
 /** Injects faults into a stack, verifies that each took effect, and heals them. */
 public final class Nemesis {
 
-  /** Long enough to start a component and to wait for the job. */
+  /**
+   * The timeout for healing a fault, which is long enough to start a component and wait for the
+   * job.
+   */
   private static final Duration HEAL_TIMEOUT = Duration.ofMinutes(7);
 
   private final Function<Fault, FaultInjector> injectors;

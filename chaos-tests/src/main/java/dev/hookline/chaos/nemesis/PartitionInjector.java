@@ -8,7 +8,9 @@ import java.util.List;
 /** Drops the packets between one host and some or all others. */
 final class PartitionInjector implements FaultInjector {
 
-  /** Selects the processes on the other side of the partition; none stands for all. */
+  /**
+   * Selects the processes on the other side of the partition. An empty list means all other hosts.
+   */
   interface OtherSide {
     List<ManagedService> of(ManagedService selected)
         throws FaultHadNoEffectException, InterruptedException;
@@ -25,12 +27,15 @@ final class PartitionInjector implements FaultInjector {
     this.otherSide = otherSide;
   }
 
-  /** Cuts a host off from all others, and from the senders. */
+  /** Returns an injector that cuts a host off from all other hosts and from the senders. */
   static PartitionInjector isolating(Hosts hosts, ProcessSelector selector) {
     return new PartitionInjector(hosts, selector, selected -> List.of());
   }
 
-  /** Returns the proof that a partition has dropped packets. */
+  /**
+   * Returns the number of dropped packets as evidence for the report, or throws if no packet was
+   * dropped.
+   */
   static String droppedPackets(NetworkPartition partition) throws FaultHadNoEffectException {
     long dropped = partition.droppedPackets();
     if (dropped == 0) {

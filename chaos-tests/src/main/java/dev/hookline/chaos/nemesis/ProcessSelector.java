@@ -24,7 +24,10 @@ interface ProcessSelector {
     return () -> of(Await.value("a leading JobManager", stack.job()::leader)).select();
   }
 
-  /** Waits until all tasks of the job run, and selects a TaskManager that has one. */
+  /**
+   * Returns a selector that waits until all of the job's tasks are running, and then selects a
+   * TaskManager that runs one of them.
+   */
   static ProcessSelector activeTaskManager(ChaosStack stack) {
     FlinkClient flink = stack.flink();
     return () ->

@@ -16,7 +16,10 @@ record ProcessState(boolean stopped, long cpuTicks) {
     return read(Path.of("/proc/" + pid));
   }
 
-  /** Checks each thread: a signal reaches them one by one, and the process shows only the first. */
+  /**
+   * Returns whether every thread of a process is stopped. A signal reaches the threads one by one,
+   * and the process's own state shows only the first thread.
+   */
   static boolean allThreadsStopped(long pid) throws IOException {
     try (Stream<Path> threads = Files.list(Path.of("/proc/" + pid + "/task"))) {
       for (Path thread : threads.toList()) {

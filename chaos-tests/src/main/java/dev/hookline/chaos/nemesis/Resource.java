@@ -1,6 +1,9 @@
 package dev.hookline.chaos.nemesis;
 
-/** What a fault affects or depends on. Concurrent faults share no resource. */
+/**
+ * A component that a fault affects or depends on. Faults run concurrently only if they share no
+ * resource.
+ */
 public enum Resource {
   GATEWAY,
   KAFKA,

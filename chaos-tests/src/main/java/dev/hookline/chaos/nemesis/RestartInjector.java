@@ -11,7 +11,10 @@ import java.util.Optional;
 /** Restarts processes one after the other. Each must exit on SIGTERM, without a SIGKILL. */
 final class RestartInjector implements FaultInjector.OneShot {
 
-  /** A gateway may take 15 s for in-flight requests; the rest is for a slow machine. */
+  /**
+   * The timeout for a process to exit on SIGTERM. A gateway may take 15 s for in-flight requests,
+   * and the rest is a margin for a slow machine.
+   */
   private static final Duration EXIT_TIMEOUT = Duration.ofMinutes(3);
 
   private final List<ProcessSelector> selectors;

@@ -5,8 +5,9 @@ import dev.hookline.chaos.hosts.NetworkPartition;
 import dev.hookline.standalone.servers.ManagedService;
 
 /**
- * Kills a process on a host that is already cut off, so that no peer sees a connection close. The
- * host returns without these connections, as after a reboot.
+ * Simulates a sudden host failure: it isolates the host and then kills its process, so that no peer
+ * sees a connection close. Healing brings the host back without these connections, as after a
+ * reboot.
  */
 final class VanishInjector implements FaultInjector {
 

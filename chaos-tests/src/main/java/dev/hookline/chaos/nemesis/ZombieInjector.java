@@ -8,10 +8,17 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Pauses a TaskManager, and lets one of its inserts arrive while its successor writes. */
+/**
+ * Simulates a zombie TaskManager. It pauses a TaskManager, and lets one of its inserts reach
+ * ClickHouse while the job is already writing from another TaskManager.
+ */
 final class ZombieInjector implements FaultInjector.OneShot {
 
-  /** An insert of the other TaskManager is aborted, so no wait brings its response. */
+  /**
+   * How long the first attempt waits for the response to the held insert. It is short because the
+   * insert may belong to the TaskManager that was not paused, which aborts it, so that no response
+   * ever comes.
+   */
   private static final Duration FIRST_RESPONSE_TIMEOUT = Duration.ofSeconds(20);
 
   private final ChaosStack stack;
@@ -54,7 +61,10 @@ final class ZombieInjector implements FaultInjector.OneShot {
     }
   }
 
-  /** Waits for an event that is received after this call. A paused process cannot write it. */
+  /**
+   * Waits until ClickHouse has an event that was received after this call began, and which a paused
+   * TaskManager therefore cannot have written.
+   */
   private void awaitNewEvent() throws FaultHadNoEffectException, InterruptedException {
     String sql =
         "SELECT 1 FROM %s WHERE toUnixTimestamp64Milli(received_at) > %d LIMIT 1"

@@ -67,7 +67,10 @@ public final class ChaosReport {
   private final List<Finding> failures = new ArrayList<>();
   private final List<Finding> inconclusive = new ArrayList<>();
 
-  /** Counts the violations of a checker, as a field of the JSON and under a label in the text. */
+  /**
+   * Defines how the report shows the number of a checker's violations: under {@code field} in the
+   * JSON, and under {@code label} in the text.
+   */
   public record Counter(String checker, String field, String label) {}
 
   private static final class FaultCounts {
@@ -99,7 +102,10 @@ public final class ChaosReport {
     ChaosPlugin.ALL.forEach(plugin -> violations.put(plugin.counter(), 0L));
   }
 
-  /** Adds a schedule. The field {@code schedules} counts it only if a fault took effect. */
+  /**
+   * Adds the result of a schedule. The report's {@code schedules} field counts it only if at least
+   * one fault took effect.
+   */
   void add(ScheduleResult result, String reproduce) {
     List<FaultResult> effective = result.faults.stream().filter(FaultResult::tookEffect).toList();
     faults.injected += result.faults.size();
@@ -149,7 +155,6 @@ public final class ChaosReport {
     skipped.put(kind, reason);
   }
 
-  /** Marks the run as complete. */
   public void complete() {
     complete = true;
   }
@@ -174,7 +179,10 @@ public final class ChaosReport {
     return json.toPrettyString();
   }
 
-  /** For an even count, the median is the upper of the two middle values. */
+  /**
+   * Returns the count, median and maximum of the durations. For an even count, the median is the
+   * upper of the two middle values.
+   */
   private static ObjectNode summary(List<Double> seconds) {
     List<Double> sorted = seconds.stream().sorted().toList();
     return JSON.createObjectNode()

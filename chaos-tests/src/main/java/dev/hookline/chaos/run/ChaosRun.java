@@ -22,7 +22,7 @@ public final class ChaosRun {
 
   private static final int MAX_SCHEDULES_PER_STACK = 25;
 
-  /** The run ends early when this many schedules have not passed. */
+  /** The number of failed or inconclusive schedules after which the run ends early. */
   private static final int MAX_FAILURES = 10;
 
   private final ChaosSettings settings;

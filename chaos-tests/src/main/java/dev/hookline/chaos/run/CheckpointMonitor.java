@@ -14,7 +14,10 @@ import java.util.concurrent.ScheduledExecutorService;
 /** Records all completed checkpoints, across restarts of the job and of the JobManager. */
 final class CheckpointMonitor implements AutoCloseable {
 
-  /** Shorter than the checkpoint interval, so that the monitor misses no checkpoint. */
+  /**
+   * The polling interval, which is shorter than the checkpoint interval so that no checkpoint is
+   * missed.
+   */
   private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
 
   private final ScheduledExecutorService poller = Executors.newSingleThreadScheduledExecutor();
@@ -26,7 +29,10 @@ final class CheckpointMonitor implements AutoCloseable {
         poller, POLL_INTERVAL, () -> flink.latestCheckpoint().value().ifPresent(seen::add));
   }
 
-  /** Returns the time until the first checkpoint that was triggered after {@code start} ended. */
+  /**
+   * Returns the time from {@code start} to the completion of the first checkpoint that was
+   * triggered after it, or empty if none has completed yet.
+   */
   Optional<Duration> recoveryTime(Instant start) {
     return seen.stream()
         .filter(checkpoint -> checkpoint.triggeredAt().isAfter(start))

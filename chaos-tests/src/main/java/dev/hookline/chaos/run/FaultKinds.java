@@ -12,18 +12,21 @@ import java.util.stream.Stream;
 public final class FaultKinds {
 
   /**
-   * All kinds that run without hosts. Their order must stay, because it decides which schedule a
-   * seed gives.
+   * All kinds of fault that run without {@code --hosts}. Do not reorder them, because the order
+   * determines which schedule a seed generates.
    */
   public static final List<FaultKind> ALL = load();
 
-  /** The kinds of a run without {@code --faults}. Faults that lose data take too long. */
+  /**
+   * The kinds of fault that run if {@code --faults} is not given. Faults that destroy data are left
+   * out, because they take too long.
+   */
   public static final List<FaultKind> DEFAULTS =
       ALL.stream().filter(kind -> !kind.losesData()).toList();
 
   /**
-   * All kinds that run on hosts. A savepoint is not among them, because with a standby the job does
-   * not start again after a stop.
+   * All kinds of fault that run with {@code --hosts}. The savepoint fault is left out, because with
+   * a standby JobManager the job does not start again after a stop.
    */
   public static final List<FaultKind> ON_HOSTS =
       Stream.concat(Stream.of(HostFault.values()), ALL.stream())
@@ -34,7 +37,7 @@ public final class FaultKinds {
 
   private FaultKinds() {}
 
-  /** Returns the kinds of a run without {@code --faults}. */
+  /** Returns the kinds of fault that run if {@code --faults} is not given. */
   public static List<FaultKind> defaults(boolean hosts) {
     return hosts ? ON_HOSTS.stream().filter(kind -> !kind.losesData()).toList() : DEFAULTS;
   }

@@ -8,13 +8,22 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.stream.Stream;
 
-/** The times at which each partition got new rows. Thread-safe. */
+/**
+ * Records when ClickHouse got new rows from each Kafka partition, to measure how long a fault
+ * interrupts the flow of rows. Thread-safe.
+ */
 final class RowFlow {
 
-  /** A longer time between two rows is a stall. It is three checkpoint intervals. */
+  /**
+   * The longest gap between two rows that does not count as a stall, which is three checkpoint
+   * intervals.
+   */
   private static final Duration MAX_GAP = Duration.ofSeconds(15);
 
-  /** Rows that were under way may still arrive after a fault, so a stall can begin this late. */
+  /**
+   * How long after a fault a stall may begin, because rows that were already in flight may still
+   * arrive.
+   */
   private static final Duration MAX_STALL_DELAY = Duration.ofSeconds(30);
 
   private final List<? extends NavigableSet<Instant>> partitions;
@@ -28,7 +37,10 @@ final class RowFlow {
     partitions.get(partition).add(time);
   }
 
-  /** Returns the time from {@code start} until all partitions get rows, or empty if one waits. */
+  /**
+   * Returns how long after {@code start} rows from all partitions were arriving again, or empty if
+   * a partition is still stalled.
+   */
   Optional<Duration> timeUntilFlowing(Instant start, Instant now) {
     Instant latest = start;
     for (NavigableSet<Instant> times : partitions) {

@@ -14,15 +14,20 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import org.awaitility.core.ConditionTimeoutException;
 
-/** Notes by the suite's clock when each Kafka partition gets new rows in ClickHouse. */
+/**
+ * Polls ClickHouse to record, by the suite's clock, when new rows arrive from each Kafka partition.
+ */
 final class RowFlowMonitor implements AutoCloseable {
 
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
 
-  /** A query to a host that has vanished gets no response at all. */
+  /** The timeout of each query, which is needed because a host that has vanished never responds. */
   private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(10);
 
-  /** A record's key is its event's identity, and this is the hash of Kafka's producer. */
+  /**
+   * Counts the rows of each Kafka partition. It computes the partition as Kafka's producer does,
+   * from the hash of the record's key, which is the event's identity.
+   */
   private static final String ROWS_BY_PARTITION =
       """
       SELECT kafkaMurmurHash(concat(org, ':', source, ':', event_id)) %% %d, count()
@@ -33,7 +38,7 @@ final class RowFlowMonitor implements AutoCloseable {
   private final RowFlow flow = new RowFlow(Topics.DEFAULT_PARTITIONS);
   private final Map<Integer, Long> counts = new HashMap<>();
 
-  /** Starts to poll, if the stack has hosts. */
+  /** Starts polling if the stack runs on simulated hosts, and otherwise does nothing. */
   RowFlowMonitor(ChaosStack stack) {
     if (stack.hasHosts()) {
       ClickHouseClient clickHouse = stack.sql().withTimeout(QUERY_TIMEOUT);
@@ -58,7 +63,10 @@ final class RowFlowMonitor implements AutoCloseable {
     }
   }
 
-  /** Waits until each partition gets rows, and returns how long after {@code start} that was. */
+  /**
+   * Waits until rows from every partition arrive again, and returns how long after {@code start}
+   * that was. Returns empty after the timeout.
+   */
   Optional<Duration> awaitFlow(Instant start, Duration timeout) {
     try {
       return Polling.await("rows of each partition", timeout)

@@ -13,10 +13,12 @@ import java.util.Random;
 import java.util.Set;
 
 /**
- * The faults of one seed. Consecutive seeds rotate through the kinds for their first fault.
+ * A sequence of faults that is generated from one seed. Consecutive seeds cycle through the kinds
+ * of fault for their first fault, so that every kind gets its turn.
  *
  * @param brokers the number of brokers that the stack needs: 1 or 3
- * @param minTraffic the traffic also continues until the last fault is healed
+ * @param minTraffic the minimum duration of the traffic, which also continues until the last fault
+ *     is healed
  */
 public record Schedule(
     long seed,
@@ -27,7 +29,7 @@ public record Schedule(
 
   private static final int DELIVERIES_PER_SECOND = 20;
 
-  /** The last two seeds of each cycle run on three brokers. */
+  /** The length of a cycle of seeds, of which the last two run on three brokers. */
   private static final int CYCLE = 25;
 
   private static final long SHUFFLE_SEED = 7;
@@ -43,7 +45,7 @@ public record Schedule(
   private static final int GAP_MILLIS = 8_000;
   private static final int[] DEFAULT_BOUNDS = {1, 9};
 
-  /** Creates a schedule with the usual rate. */
+  /** Creates a schedule with the default number of deliveries per second. */
   public Schedule(long seed, int brokers, List<ScheduleStep> steps, Duration minTraffic) {
     this(seed, brokers, steps, minTraffic, DELIVERIES_PER_SECOND);
   }
@@ -66,7 +68,10 @@ public record Schedule(
     return new Schedule(seed, threeBrokers ? 3 : 1, steps(seed, first, order), MIN_TRAFFIC);
   }
 
-  /** Like {@link #of}, for a stack on hosts. If it can, it starts with a fault that needs them. */
+  /**
+   * Like {@link #of}, but for a stack on simulated hosts. The first fault is one that needs hosts,
+   * if {@code kinds} includes any.
+   */
   public static Schedule onHosts(long seed, List<FaultKind> kinds) {
     List<FaultKind> order = new ArrayList<>(kinds);
     Collections.shuffle(order, new Random(SHUFFLE_SEED));
@@ -130,7 +135,10 @@ public record Schedule(
         kind, choice, Duration.ofMillis(atMillis), duration(kind, random.nextDouble()));
   }
 
-  /** Interpolates between a minimum and a maximum in seconds. */
+  /**
+   * Returns a fault's duration, at the given fraction between the minimum and the maximum for its
+   * kind. Long faults have a fixed duration.
+   */
   static Duration duration(FaultKind kind, double fraction) {
     if (kind.isLong()) {
       return HostFault.LONG_DURATION;

@@ -17,13 +17,16 @@ final class ScheduleResult {
   /** Why the schedule is inconclusive, such as a fault that had no effect. */
   final List<String> inconclusive = new ArrayList<>();
 
-  /** By kind, the time from a single fault to the next completed checkpoint. */
+  /** For each kind of fault that ran alone, the seconds until the next checkpoint completed. */
   final Map<String, Double> recoverySeconds = new TreeMap<>();
 
-  /** By kind, the time from a single fault until rows flow again. Only on hosts. */
+  /**
+   * For each kind of fault that ran alone, the seconds until rows arrived again. It is measured
+   * only with {@code --hosts}.
+   */
   final Map<String, Double> rowsFlowSeconds = new TreeMap<>();
 
-  /** The name of a process for each time that it exited unexpectedly and was restarted. */
+  /** The processes that exited unexpectedly and were restarted, with one entry for each restart. */
   final List<String> restarted = new ArrayList<>();
 
   int concurrentFaults;

@@ -6,6 +6,7 @@ import java.util.List;
 /**
  * One or more faults that start together.
  *
- * @param awaitRecovery if false, the next step may hit the job's recovery from this one
+ * @param awaitRecovery whether to wait for the job to recover; if false, the next step may hit the
+ *     job while it is recovering
  */
 public record ScheduleStep(List<Fault> faults, boolean awaitRecovery) {}

@@ -16,20 +16,31 @@ final class StateBounded {
   private static final String NAME = "StateBounded";
   private static final long MIB = 1 << 20;
 
-  /** For metadata, offsets and rows in flight. StateBoundedTest has the measured sizes. */
+  /**
+   * The fixed allowance of a checkpoint, for metadata, offsets and rows in flight. StateBoundedTest
+   * has the measured sizes.
+   */
   private static final long CHECKPOINT_BASE_BYTES = 4 * MIB;
 
-  /** An event normally takes 90 bytes, and up to 210 between a rescaling and its compaction. */
+  /**
+   * The checkpoint allowance for each event. An event normally takes 90 bytes, and up to 210
+   * between a rescaling and the next compaction.
+   */
   private static final long CHECKPOINT_BYTES_PER_EVENT = 512;
 
-  /** A heap of 512 MiB plus the JVM's overhead. */
+  /**
+   * The limit of a gateway's resident memory, which is a heap of 512 MiB plus the JVM's overhead.
+   */
   private static final long MAX_GATEWAY_BYTES = 900 * MIB;
 
   private static final long MAX_FLINK_BYTES = 1_200 * MIB;
 
   private StateBounded() {}
 
-  /** Measures a stack that has caught up. Each event may have one key in Redis and one in Flink. */
+  /**
+   * Checks the sizes in a stack whose job has caught up. Each event may have one key in Redis and
+   * one in Flink's state.
+   */
   static List<Violation> check(MonitoredStack monitored, long events) throws IOException {
     List<Violation> violations = new ArrayList<>();
     checkCheckpoint(monitored.checkpoints().latestStateBytes(), events).ifPresent(violations::add);

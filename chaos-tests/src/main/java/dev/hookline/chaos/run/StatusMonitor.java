@@ -20,13 +20,19 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Consumer;
 
-/** Samples the console's status every few seconds, for the live checkers, and logs each change. */
+/**
+ * Samples the console's status every few seconds for {@code LiveObservations}, and logs each
+ * change.
+ */
 final class StatusMonitor implements AutoCloseable {
 
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final Duration INTERVAL = Duration.ofSeconds(5);
 
-  /** The console waits 5 seconds for each component that does not respond. */
+  /**
+   * The timeout of a status request. It is long because the console waits 5 seconds for each
+   * component that does not respond.
+   */
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
   private final ScheduledExecutorService poller = Executors.newSingleThreadScheduledExecutor();
@@ -57,7 +63,7 @@ final class StatusMonitor implements AutoCloseable {
     samples.add(sample);
     String state = sample.state().name().toLowerCase(Locale.ROOT).replace('_', ' ');
     String line = "the status is " + state + ": " + sample.text();
-    // A count that changes with each sample is no change of the status.
+    // Ignore numbers, so that a changing count is not logged as a change of the status.
     String withoutNumbers = line.replaceAll("[0-9]", "");
     if (!withoutNumbers.equals(lastLogged)) {
       progress.accept(line);
@@ -65,7 +71,6 @@ final class StatusMonitor implements AutoCloseable {
     }
   }
 
-  /** Returns the samples so far. */
   List<StatusSample> samples() {
     return List.copyOf(samples);
   }

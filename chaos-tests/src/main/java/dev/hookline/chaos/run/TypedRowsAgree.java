@@ -16,8 +16,9 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Checks that the typed table has each element of a batch once, with the amount that was sent. An
- * element with an unknown outcome needs a row only if it is in {@code v_events}.
+ * Checks that the {@code payments} typed table has each payment event exactly once, with the amount
+ * that was sent. A payment whose outcome the sender does not know needs a row only if it is in
+ * {@code v_events}.
  */
 final class TypedRowsAgree {
 
@@ -34,7 +35,8 @@ final class TypedRowsAgree {
   private TypedRowsAgree() {}
 
   /**
-   * Waits for the worker, and compares the table and its aggregates. The job must have caught up.
+   * Compares the typed table and its aggregates with what was sent, and retries until they agree or
+   * the timeout passes, because the worker fills them asynchronously. The job must have caught up.
    */
   static List<Violation> check(ClickHouseClient reader, Observations observed, Duration timeout)
       throws InterruptedException {

@@ -4,8 +4,8 @@ import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
 
 /**
- * A materialized view that counts events and throws while a switch is on. Its target table is keyed
- * by block, as a user's must be, so a retried insert changes nothing.
+ * A materialized view that counts events and can be switched to throw an error. Its target table is
+ * keyed by block, as a user's table must be, so a retried insert changes nothing.
  */
 public final class BreakableView {
 
@@ -17,7 +17,7 @@ public final class BreakableView {
 
   private final ClickHouseClient writer;
 
-  /** Uses a client that may create tables. */
+  /** Creates a handle for the view. The client must have the right to create tables. */
   public BreakableView(ClickHouseClient writer) {
     this.writer = writer;
   }

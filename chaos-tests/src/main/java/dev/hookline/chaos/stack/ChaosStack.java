@@ -59,13 +59,18 @@ import redis.clients.jedis.Jedis;
  */
 public final class ChaosStack implements AutoCloseable {
 
-  /** The number of gateways. */
   public static final int GATEWAYS = 2;
 
-  /** The worker has its own proxy to ClickHouse, so that the job's faults hit the job's inserts. */
+  /**
+   * The name of the worker's proxy to ClickHouse. It is separate so that faults meant for the job
+   * hit the job's inserts.
+   */
   public static final String WORKER_PROXY = "worker";
 
-  /** Inserts need 256 MiB of free space, and 20 schedules fill about as much. */
+  /**
+   * The size of ClickHouse's small disk. Inserts need 256 MiB of free space, and 20 schedules write
+   * about as much.
+   */
   private static final int SMALL_DISK_MIB = 1024;
 
   /** The time that a load balancer takes to notice that a gateway does not respond. */
@@ -249,7 +254,9 @@ public final class ChaosStack implements AutoCloseable {
     return gateways.stream().map(gateway -> URI.create(gateway.endpoint())).toList();
   }
 
-  /** Returns whether a load balancer would use a gateway, given by its number from 1. */
+  /**
+   * Returns whether a load balancer would send requests to a gateway. Gateways are numbered from 1.
+   */
   public boolean isInRotation(int gateway) {
     return hosts == null || !hosts.isIsolatedFor(gateway(gateway).name(), HEALTH_CHECK_DELAY);
   }
@@ -259,7 +266,7 @@ public final class ChaosStack implements AutoCloseable {
     return plan.hosts();
   }
 
-  /** Returns the hosts. The plan must include them. */
+  /** Returns the simulated hosts. {@link StackPlan#hosts} must be set. */
   public Hosts hosts() {
     return Objects.requireNonNull(hosts, "this stack has no hosts");
   }
@@ -284,22 +291,18 @@ public final class ChaosStack implements AutoCloseable {
     return Objects.requireNonNull(brokers, "this stack has one broker").broker(node);
   }
 
-  /** Returns the worker's process. */
   public ManagedService worker() {
     return worker;
   }
 
-  /** Returns the console's process. */
   public ManagedService console() {
     return console;
   }
 
-  /** Returns the Redis process. */
   public ManagedService redis() {
     return servers.redis();
   }
 
-  /** Returns the ClickHouse process. */
   public ManagedService clickHouse() {
     return servers.clickHouse();
   }
@@ -319,7 +322,7 @@ public final class ChaosStack implements AutoCloseable {
     return new WebhookLog(connections().kafka());
   }
 
-  /** Returns the clients of an audit. */
+  /** Returns the Kafka, Flink and ClickHouse connections that an audit needs. */
   public Connections connections() {
     KafkaConfig kafka = new KafkaConfig(kafka().endpoint(), KafkaAccess.NONE);
     return new Connections(kafka, flink, sql("hookline_auditor", Password.AUDITOR));
@@ -349,14 +352,16 @@ public final class ChaosStack implements AutoCloseable {
         url, user, servers.password(password), MigrationSettings.DEFAULT_DATABASE);
   }
 
-  /** Returns the file system of ClickHouse's data. The plan must include it. */
+  /**
+   * Returns the file system that holds ClickHouse's data. {@link StackPlan#smallDisk} must be set.
+   */
   public SmallDisk smallDisk() {
     return Objects.requireNonNull(disk, "this stack has no small disk");
   }
 
   /**
-   * Returns the proxy in front of {@code kafka}, {@code redis} or {@code clickhouse}, or the
-   * worker's.
+   * Returns a proxy by its name: {@code kafka}, {@code redis}, {@code clickhouse} or {@code
+   * worker}.
    */
   public FaultyProxy proxy(String component) {
     return Objects.requireNonNull(proxies.get(component), "no proxy for " + component);

@@ -10,8 +10,9 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * The hosts of a stack, and the settings that differ on them. The local stack shortens timeouts to
- * restart quickly, but a cluster has Kafka's defaults and the Helm chart's options for Flink.
+ * The simulated hosts of a stack, and the Kafka and Flink settings used on them. The local stack
+ * shortens timeouts to restart quickly, whereas these settings match a real cluster, with Kafka's
+ * defaults and the Helm chart's options for Flink.
  */
 final class HostSettings {
 
@@ -27,7 +28,10 @@ final class HostSettings {
   private static final List<String> WITH_CLOCKS =
       List.of("kafka-1", "kafka-2", "kafka-3", "gateway-2", "flink-tm-1", "flink-tm-2");
 
-  /** The console has no host. It observes from beside the suite. */
+  /**
+   * The hosts without an adjustable clock. The console is not listed, because it runs on the
+   * suite's own host.
+   */
   private static final List<String> WITHOUT_CLOCKS =
       List.of(
           "gateway-1",

@@ -11,7 +11,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A typed table of the batches' elements, with a current state and a rollup. */
+/**
+ * Creates the user-defined tables of a chaos run: a typed table of the workload's payment events,
+ * with a current state and a rollup.
+ */
 public final class PaymentTables {
   private static final String PAYMENTS =
       """
@@ -27,7 +30,10 @@ public final class PaymentTables {
 
   private PaymentTables() {}
 
-  /** Writes the files into a folder, and applies them with the migration user's client. */
+  /**
+   * Writes the table definitions into a folder and applies them. The client must be that of the
+   * migration user.
+   */
   public static void create(ClickHouseClient client, Path folder) {
     try {
       Files.createDirectories(folder);

@@ -24,7 +24,10 @@ final class ServerLauncher {
       organisations:
       """;
 
-  /** Without an outbox the worker sends no alerts, and runs its other tasks. */
+  /**
+   * The worker's settings. They have no outbox, so the worker sends no alerts but runs its other
+   * tasks.
+   */
   private static final String WORKER_SETTINGS =
       """
       listen: %s
@@ -86,7 +89,10 @@ final class ServerLauncher {
     return start(Program.WORKER, name, yaml, listen, listen);
   }
 
-  /** Starts the console, which reads the status through no proxy. The gateways must be started. */
+  /**
+   * Starts the console, which connects to all components without a proxy. The gateways must already
+   * be started.
+   */
   ServerProcess startConsole(EmbeddedClickHouse clickHouse, String flinkUrl, String workerUrl) {
     String name = "console";
     String listen = address(name, name);

@@ -16,7 +16,8 @@ public record StackPlan(
     Path dist, Path root, Path directory, int brokers, boolean smallDisk, boolean hosts) {
 
   /**
-   * Returns the secret that signs a webhook's deliveries. No other machine reaches the gateways.
+   * Returns the webhook secret of an organisation's source. It can be predictable, because no other
+   * machine can reach the gateways.
    */
   public static String secret(String org, String source) {
     return "chaos-" + org + "-" + source;

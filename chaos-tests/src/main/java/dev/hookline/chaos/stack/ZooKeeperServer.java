@@ -16,7 +16,10 @@ import org.apache.flink.shaded.zookeeper3.org.apache.zookeeper.KeeperException;
 import org.apache.flink.shaded.zookeeper3.org.apache.zookeeper.ZooKeeper;
 import org.apache.flink.shaded.zookeeper3.org.apache.zookeeper.server.ZooKeeperServerMain;
 
-/** One ZooKeeper server from Flink's jars, on a host of its own. It elects the JobManager. */
+/**
+ * A single ZooKeeper server that runs from Flink's jars on its own simulated host, and elects the
+ * leading JobManager.
+ */
 final class ZooKeeperServer extends ProcessService {
 
   static final String NAME = "zookeeper";

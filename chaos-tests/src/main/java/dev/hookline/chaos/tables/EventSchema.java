@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The schema without the object tables, which are slow to create. */
+/**
+ * Creates a reduced ClickHouse schema for tests, without the object tables, which are slow to
+ * create.
+ */
 public final class EventSchema {
 
   private EventSchema() {}

@@ -4,15 +4,15 @@ import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
 
 /**
- * A table in which a materialized view records block and identity of each inserted event. It shows
- * the input that a user's own view gets. Only chaos runs have it.
+ * A table in which a materialized view records the block and the identity of every inserted event,
+ * so that the checkers can see the input that a user's materialized view would get. It exists only
+ * in chaos runs.
  *
  * <p>It is read without FINAL and with a {@link MergeBlocker}, so duplicates stay visible. Only
- * duplicates within one insert are removed; {@code ViewsAgree} finds those.
+ * duplicates within one insert are removed, and {@code ViewsAgree} finds those.
  */
 public final class Ledger {
 
-  /** The table's name. */
   public static final String TABLE = "chaos_ledger";
 
   private Ledger() {}

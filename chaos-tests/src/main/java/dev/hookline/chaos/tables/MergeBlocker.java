@@ -10,7 +10,10 @@ import java.util.List;
  */
 public final class MergeBlocker {
 
-  /** Each insert adds a permanent part, so the default limit of 3,000 parts is too low. */
+  /**
+   * The statement that blocks merges. It also raises the limit of 3,000 parts, because every insert
+   * then adds a part that stays.
+   */
   private static final String BLOCK_MERGES =
       """
       ALTER TABLE %s MODIFY SETTING
@@ -24,7 +27,10 @@ public final class MergeBlocker {
 
   private MergeBlocker() {}
 
-  /** Lets the events merge until the next {@link #apply}. The {@link Ledger} stays unmerged. */
+  /**
+   * Allows merges of {@code normalized_events} until the next {@link #apply}. The {@link Ledger}
+   * stays unmerged.
+   */
   public static void allowMergesOfEvents(ClickHouseClient writer) {
     writer.execute(Sql.of(ALLOW_MERGES));
   }

@@ -20,7 +20,10 @@ public final class StatusSampler {
 
   private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(20);
 
-  /** It reads the tables, because FINAL is slow while merges are blocked. */
+  /**
+   * Selects the identities of all stored events and rejects. It reads the tables instead of the
+   * views, because FINAL is slow while merges are blocked.
+   */
   private static final String STORED =
       """
       SELECT concat(org, ':', source, ':', event_id) FROM normalized_events
@@ -28,7 +31,6 @@ public final class StatusSampler {
 
   /** Reads the status as the page shows it. */
   public interface StatusSource {
-    /** Returns the current status. */
     Completeness read() throws IOException;
   }
 
@@ -47,7 +49,7 @@ public final class StatusSampler {
   /**
    * Takes a sample, whose state is unknown if a server does not respond.
    *
-   * @param clock the sender's, because that of any server may be wrong
+   * @param clock the senders' clock, because a server's clock may be wrong
    */
   public StatusSample sample(Clock clock) {
     Instant start = clock.instant();

@@ -21,7 +21,7 @@ final class RandomText {
 
   private RandomText() {}
 
-  /** Returns up to about 2 kB, usually much less. */
+  /** Returns a random text of up to about 2 kB, and usually much less. */
   static String any(RandomGenerator random) {
     int fragments = random.nextInt(10) == 0 ? random.nextInt(MAX_FRAGMENTS) : random.nextInt(6);
     StringBuilder text = new StringBuilder();

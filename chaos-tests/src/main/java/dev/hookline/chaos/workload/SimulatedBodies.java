@@ -13,14 +13,17 @@ import java.util.Map;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
-/** Collects the webhooks of a simulated organisation, and fills their texts with hostile text. */
+/**
+ * Collects the webhook bodies of a simulated organisation, and fills their text fields with {@link
+ * RandomText}.
+ */
 final class SimulatedBodies {
 
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final List<String> NAMES =
       List.of("ada", "barbara", "clara", "donald", "edsger", "abbott", "grace", "hedy");
 
-  /** For each object of a body, the field that gets hostile text. */
+  /** The fields that get random text, each as a JSON pointer to an object and a field name. */
   private static final List<Map.Entry<String, String>> TEXT_FIELDS =
       List.of(
           Map.entry("/repository", "description"),
@@ -37,7 +40,10 @@ final class SimulatedBodies {
           "chaos", 0, webhook -> latestByType.put(webhook.eventType(), webhook.body()));
   private final List<User> people = NAMES.stream().map(organisation::user).toList();
 
-  /** The first bot is recognisable only by its type, the second only by its name. */
+  /**
+   * Two bots, of which the first is recognisable only by its account type and the second only by
+   * its name.
+   */
   private final List<User> bots =
       List.of(organisation.bot("dependency-watch"), organisation.user("release-notes[bot]"));
 
@@ -69,7 +75,10 @@ final class SimulatedBodies {
     return people.contains(user);
   }
 
-  /** Returns the latest body of an event type. It gets the delivery's id, so no two are equal. */
+  /**
+   * Returns the most recent body of an event type. The delivery id is added to it, so that no two
+   * bodies are equal.
+   */
   ObjectNode latest(String eventType, String deliveryId) {
     try {
       ObjectNode body = (ObjectNode) JSON.readTree(latestByType.get(eventType));

@@ -15,7 +15,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Times are seconds after the fixture's deliveries: the loss is at 100, the recovery ends at 120.
+ * Tests the checkers after a data loss. Times are in seconds after the fixture's deliveries: the
+ * loss is at 100, and the recovery ends at 120.
  */
 class DataLossTest extends HandWrittenHistory {
 

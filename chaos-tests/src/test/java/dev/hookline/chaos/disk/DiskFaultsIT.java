@@ -59,7 +59,7 @@ class DiskFaultsIT {
     }
   }
 
-  /** This comes first, while merges are still on, because a full disk can break them. */
+  /** Runs first, while merges are still enabled, because a full disk can break them. */
   @Test
   @Order(1)
   void everythingRunsAgainOnceThereIsSpace() throws Exception {
@@ -130,7 +130,10 @@ class DiskFaultsIT {
     stack.assertExact();
   }
 
-  /** Restores the backup that was made just before the first cut. */
+  /**
+   * Cuts the power while {@code recover} restores the backup that was made just before the first
+   * power cut.
+   */
   private void cutDuringRecover() throws Exception {
     MigrationSettings admin = stack.up.installation.migration();
     new ClickHouseClient(admin.endpoint(), admin.user(), admin.password(), "system")

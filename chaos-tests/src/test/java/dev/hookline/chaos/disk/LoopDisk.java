@@ -16,10 +16,16 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** An ext4 file system in a file, whose power can be cut. It needs the right to mount. */
+/**
+ * An ext4 file system on a loop device, on which a power cut can be simulated. It needs the right
+ * to mount.
+ */
 final class LoopDisk implements AutoCloseable {
 
-  /** From Linux's ext4.h: stops the file system, and writes neither data nor journal. */
+  /**
+   * The ioctl from Linux's ext4.h that shuts a file system down. With the flag below, it writes
+   * neither data nor journal.
+   */
   private static final long EXT4_IOC_SHUTDOWN = 0x8004587DL;
 
   private static final int EXT4_GOING_FLAGS_NOLOGFLUSH = 2;
@@ -42,7 +48,8 @@ final class LoopDisk implements AutoCloseable {
    * Freezes the processes and their descendants, discards what is not on the disk, kills the
    * processes, and mounts the disk again.
    *
-   * @param partlyWrittenBack whether the kernel has written every second file by itself
+   * @param partlyWrittenBack whether to first sync every second recently changed file, as the
+   *     kernel's writeback might have
    */
   void cutPower(List<ProcessHandle> parents, boolean partlyWrittenBack) throws IOException {
     List<ProcessHandle> processes =
@@ -76,7 +83,8 @@ final class LoopDisk implements AutoCloseable {
   }
 
   private void shutDown() throws IOException {
-    // On another file system, this would stop the machine.
+    // Make sure that the disk is mounted, because the ioctl would otherwise shut down the machine's
+    // own file system.
     assertThat(Files.getAttribute(root, "unix:dev"))
         .isNotEqualTo(Files.getAttribute(work, "unix:dev"));
     NativeLibrary libc = NativeLibrary.getInstance("c");
@@ -88,7 +96,7 @@ final class LoopDisk implements AutoCloseable {
     assertThat(result).as("the result of the shutdown").isZero();
   }
 
-  /** Takes all free space. A failing fallocate keeps the blocks that it got. */
+  /** Fills all free space. A failing fallocate keeps the blocks that it has allocated. */
   void fill() {
     shell("fallocate --length 3G disk/filler; cat /dev/zero >>disk/filler-rest");
   }

@@ -33,7 +33,7 @@ final class StackUnderTraffic implements AutoCloseable {
 
   private static final double DELIVERIES_PER_SECOND = 10;
 
-  /** The deliveries that wait for a stack that is down. */
+  /** The maximum number of deliveries that wait while the stack is down. */
   private static final int MAX_PENDING_DELIVERIES = 100;
 
   final LoopDisk disk;
@@ -62,7 +62,7 @@ final class StackUnderTraffic implements AutoCloseable {
     RunningStack.execute(home, "sync", "--file-system", ".");
   }
 
-  /** Runs {@code up}, which must give this advice to the operator. */
+  /** Runs {@code hookline up}, and expects it to give this advice to the operator. */
   void start(String advice) {
     up = new RunningStack(home, RunningStack.CLASS_PATH, Map.of(), advice);
   }
@@ -89,7 +89,10 @@ final class StackUnderTraffic implements AutoCloseable {
     await(count + " more events").until(() -> up.number(events) >= expected);
   }
 
-  /** Pauses Kafka until new elements of a batch have their 2xx, which only the outbox can give. */
+  /**
+   * Pauses Kafka until new elements of a batch have been acknowledged, which is then possible only
+   * through the outbox.
+   */
   void sendABatchThroughTheOutbox() {
     long kafka =
         up.home.state().orElseThrow().processes().stream()
@@ -124,13 +127,15 @@ final class StackUnderTraffic implements AutoCloseable {
     up.audit();
   }
 
-  /** Compares ClickHouse with the sender's history. The audit has compared the objects. */
+  /**
+   * Runs the checkers on ClickHouse and the senders' history. The object tables are left out,
+   * because the audit has already compared them.
+   */
   void assertExact() {
     Observations observed = new Observations(history.history(), new TablesReader(writer()).read());
     assertThat(Checkers.check(observed)).isEmpty();
   }
 
-  /** Runs a command that must succeed. */
   void run(String... arguments) {
     CommandRun run = up.run(arguments);
     assertThat(run.exitCode()).as("%s", run).isZero();
@@ -144,7 +149,7 @@ final class StackUnderTraffic implements AutoCloseable {
         RunningStack stack = up;
         Traffic unused = traffic) {
       if (stack != null) {
-        // The logs outlive the disk, for a test that has failed.
+        // Copy the logs off the disk, so that they are available if the test has failed.
         RunningStack.execute(home, "cp", "-r", "logs", disk.root.getParent().toString());
       }
     }

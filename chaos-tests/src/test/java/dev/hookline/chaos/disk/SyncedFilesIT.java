@@ -13,7 +13,10 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Cuts the power just after a write. The cuts of a whole stack rarely meet these moments. */
+/**
+ * Cuts the power just after a file is written, a moment that the power cuts of a whole stack rarely
+ * hit.
+ */
 class SyncedFilesIT {
 
   @TempDir private Path work;

@@ -59,7 +59,8 @@ final class GuideShell implements AutoCloseable {
     Path command =
         Files.createSymbolicLink(directory.resolve("hookline"), Path.of("archive/bin/hookline"));
     Files.createFile(directory.resolve(".variables"));
-    // Class data archives fit only the jars that they were made from.
+    // Disable the JVM's class data sharing archives, which work only with the jars that they were
+    // made from.
     Map<String, String> variables =
         Map.of("JAVA_HOME", System.getProperty("java.home"), "HOOKLINE_CLASS_ARCHIVES", "");
     stack = new RunningStack(home, List.of(command.toString()), variables, "");

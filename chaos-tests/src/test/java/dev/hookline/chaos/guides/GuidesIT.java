@@ -14,8 +14,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Follows the guides on one stack of the archive, without the application. {@link GuideShell} has
- * the rules.
+ * Runs the commands of the guides on one stack, which is started from the release archive without
+ * the delivery metrics. {@link GuideShell} describes how a guide is run.
  */
 class GuidesIT {
   private static GuideShell shell;
@@ -44,8 +44,9 @@ class GuidesIT {
   }
 
   /**
-   * No event has had a pull request, so the job has no writer for that table. The job's user may
-   * not see the database of derived tables.
+   * Creates summing views on three tables. One is on {@code pull_requests}, for which the job has
+   * no writer yet because no event had a pull request, and one is in the database of derived
+   * tables, which the job's user may not see.
    */
   @Test
   void summingViewsSurviveARestartOfTheTaskManagerAndAreNamed() throws IOException {

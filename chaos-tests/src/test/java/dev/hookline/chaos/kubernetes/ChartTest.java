@@ -34,7 +34,7 @@ import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
 
-/** The Helm chart, as far as no cluster is needed. */
+/** Tests the Helm chart without a cluster, by linting and rendering it. */
 @Tag("bulk")
 class ChartTest {
 
@@ -224,7 +224,10 @@ class ChartTest {
     assertThat(deployment.at("/spec/replicas").asInt()).isEqualTo(pods);
   }
 
-  /** Loads each file as its process does, with the files and variables that its pod has. */
+  /**
+   * Loads each settings file as its process would, with the files and environment variables of its
+   * pod.
+   */
   private GatewayConfig loadAll(Map<String, JsonNode> objects) throws IOException {
     Pod job = pod(objects, "Deployment/hookline-jobmanager");
     assertThat(job.load("job.yaml", JobConfig.class).clickhouse().rejectedBlocksDirectory())
@@ -274,7 +277,7 @@ class ChartTest {
     return workload.at("/spec/template");
   }
 
-  /** Returns the objects by {@code KIND/NAME}. */
+  /** Renders the chart, and returns the Kubernetes objects by {@code KIND/NAME}. */
   private Map<String, JsonNode> render(String... options) {
     CommandOutput output = helm("template", options);
     assertThat(output.exitCode()).as(output.text()).isZero();

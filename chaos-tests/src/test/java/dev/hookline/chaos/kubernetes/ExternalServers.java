@@ -42,7 +42,10 @@ final class ExternalServers implements AutoCloseable {
   private final Map<String, Object> values = new HashMap<>();
   private URI clickHouse;
 
-  /** Starts nothing yet. {@code host} is an IPv4 address of this machine that pods reach. */
+  /**
+   * Prepares the servers without starting them. {@code host} is an IPv4 address of this machine
+   * that pods can reach.
+   */
   ExternalServers(Path directory, String host) {
     this.directory = new DataDirectory(directory);
     this.host = host;
@@ -72,12 +75,12 @@ final class ExternalServers implements AutoCloseable {
     values.put("clickhouse", url(server));
   }
 
-  /** The chart's values that lead to these servers. */
+  /** Returns the Helm values that point the chart at these servers. */
   Map<String, Object> values() {
     return values;
   }
 
-  /** The keys of the chart's Secret. */
+  /** Returns the entries of the chart's Kubernetes Secret. */
   Map<String, String> passwords() {
     Map<String, String> passwords = new HashMap<>();
     for (Password password : Password.values()) {
@@ -99,13 +102,16 @@ final class ExternalServers implements AutoCloseable {
         MigrationSettings.DEFAULT_DATABASE);
   }
 
-  /** The names in a folder of the bucket, which MinIO keeps as directories. */
+  /** Lists the objects in a folder of the S3 bucket, by reading MinIO's data directory. */
   List<String> objects(String folder) {
     String[] names = directory.data("minio").resolve("hookline").resolve(folder).toFile().list();
     return names == null ? List.of() : List.of(names);
   }
 
-  /** MinIO takes a directory in its data as a bucket. It is up long before the first pod. */
+  /**
+   * Starts MinIO with one bucket, which is a directory in its data, and returns its URL. There is
+   * no need to wait, because MinIO is up long before the first pod.
+   */
   private String startMinio() throws IOException {
     Path program = Executables.require("minio", "install MinIO's server");
     Path data = directory.data("minio");

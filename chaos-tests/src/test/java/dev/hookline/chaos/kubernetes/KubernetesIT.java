@@ -44,8 +44,9 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The Helm chart on the cluster of KUBECONFIG. It runs only by {@code ./hookline test
- * --kubernetes}; CONTRIBUTING.md lists what it needs. The logs stay in {@code target/kubernetes}.
+ * Tests the Helm chart on the cluster that KUBECONFIG names. It runs only with {@code ./hookline
+ * test --kubernetes}, and CONTRIBUTING.md lists what it needs. The logs stay in {@code
+ * target/kubernetes}.
  */
 @EnabledIfSystemProperty(
     named = "hookline.kubernetes",
@@ -62,7 +63,7 @@ class KubernetesIT {
   private static final String JOB_MANAGER = "deployment/hookline-jobmanager";
   private static final String CLI = "deployment/hookline-cli";
 
-  /** The first upgrade with it must replace the gateways. */
+  /** A changed gateway setting. The first upgrade that sets it must replace the gateway pods. */
   private static final String GATEWAY_SETTING = "--set=gateway.settings.limits.requestTimeout=9s";
 
   private final Instant started = Instant.now();
@@ -140,7 +141,10 @@ class KubernetesIT {
     report("installed");
   }
 
-  /** The pods run already. Without pushes, the worker never calls this Gitea. */
+  /**
+   * Adds a Gitea connection while the pods are already running. Its API URL can be a dummy, because
+   * the worker calls it only after a push.
+   */
   private void createAConnection() throws IOException {
     String file =
         "{webhook: {secrets: [%s]}, api: {url: 'http://127.0.0.1:1', token: unused}}"
@@ -227,7 +231,10 @@ class KubernetesIT {
     report("deleted a pod of the " + component);
   }
 
-  /** Returns a checkpoint of the new job, which must have restored the given one or a later one. */
+  /**
+   * Upgrades to another parallelism, and returns a checkpoint of the new job. That job must have
+   * restored the given checkpoint or a later one.
+   */
   private long upgradeToParallelism(int parallelism, long checkpoint) {
     helmUpgrade("--wait", "--set=job.parallelism=" + parallelism, GATEWAY_SETTING);
     long next = awaitCheckpoint();
@@ -237,7 +244,10 @@ class KubernetesIT {
     return next;
   }
 
-  /** As if S3 were down at the start: Flink fails the job, and tries to remove its data. */
+  /**
+   * Runs an upgrade with an unusable checkpoint directory, as if S3 were down at the start. Flink
+   * then fails the job, and tries to remove its data.
+   */
   private void failAnUpgrade() {
     helmUpgrade(
         "--set=job.flink.execution\\.checkpointing\\.dir=nowhere://bucket/checkpoints",
@@ -246,7 +256,7 @@ class KubernetesIT {
     report("an upgrade has failed");
   }
 
-  /** Follows docs/install/kubernetes.md#operations. */
+  /** Stops the job, and recovers it with the steps of docs/install/kubernetes.md#operations. */
   private void recoverAStoppedJob() {
     flink.stopWithSavepoint(Duration.ofSeconds(30));
     awaitJobManagerExit("cannot start: the job was cancelled, stopped");
@@ -288,7 +298,10 @@ class KubernetesIT {
             .formatted(history.acknowledged().size(), observed.tables().events().size()));
   }
 
-  /** GitHub does not retry. So no valid delivery may meet a closed port, or an empty Service. */
+  /**
+   * Asserts that no valid delivery met a closed port or a Service without pods, because GitHub
+   * would not retry it.
+   */
   private void assertAGatewayAlwaysResponded(SenderHistory history) {
     List<Attempt> failed =
         history.specs().stream()
@@ -355,8 +368,8 @@ class KubernetesIT {
     Supplier<ScheduledDelivery> throughProxy =
         () -> {
           ScheduledDelivery next = workload.get();
-          // The API server would take the bearer token of a report, an alert or a batch for its
-          // own.
+          // Skip the sources that use a bearer token, because the Kubernetes API server's proxy
+          // would take the token as its own credentials.
           while (next.spec().identity().matches("[^:]*:(api|alertmanager|custom-backend):.*")) {
             next = workload.get();
           }

@@ -16,7 +16,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 
-/** A new namespace that enforces Pod Security {@code restricted}. Closing it removes it. */
+/**
+ * A temporary Kubernetes namespace that enforces the {@code restricted} Pod Security level, and is
+ * deleted on close.
+ */
 final class Namespace implements AutoCloseable {
 
   private static final Duration TIMEOUT = Duration.ofMinutes(15);
@@ -26,7 +29,10 @@ final class Namespace implements AutoCloseable {
   private final int proxyPort = LoopbackPort.free();
   private final ChildProcess proxy;
 
-  /** Creates it in the current context of KUBECONFIG. The directory gets the logs. */
+  /**
+   * Creates the namespace in the current context of KUBECONFIG. Logs are written to the given
+   * directory.
+   */
   Namespace(Path directory) throws IOException {
     this.directory = directory;
     Map<String, String> labels = Map.of("pod-security.kubernetes.io/enforce", "restricted");
@@ -65,8 +71,8 @@ final class Namespace implements AutoCloseable {
   }
 
   /**
-   * The address of a Service behind the API server's proxy. Unlike a port forward, each request
-   * goes to any pod that the Service has at that moment.
+   * Returns the URL of a Service through the API server's proxy. Unlike with a port forward, each
+   * request goes to any pod that the Service has at that moment.
    */
   URI service(String service, String port) {
     return URI.create(

@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** A mistake here would let kill-before-response count as effective when it hit nothing. */
+/**
+ * Tests {@link InFlightRecords}, in which a mistake would let kill-before-response count as
+ * effective when it hit nothing.
+ */
 class InFlightRecordsTest {
   private static final long KILL = 10_000;
   private static final InFlightRecords RECORDS = new InFlightRecords(1, KILL);

@@ -15,7 +15,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A fault without a proven effect must never count as effective. No passing run shows that. */
+/**
+ * Checks that a fault without a verified effect never counts as effective, which a passing chaos
+ * run cannot show.
+ */
 class NemesisTest {
   private static final Fault REDIS = fault(PipelineFault.KILL_REDIS);
   private static final Fault SAVEPOINT = fault(PipelineFault.SAVEPOINT);

@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs one short schedule on three brokers. On hosts it also cuts hosts off, which needs another
- * JVM in a private network.
+ * Runs one short schedule on three brokers. If the machine can simulate hosts, the schedule also
+ * partitions them, and runs in another JVM with a private network.
  */
 class ClusterIT {
 

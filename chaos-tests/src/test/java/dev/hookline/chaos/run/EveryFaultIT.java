@@ -7,14 +7,17 @@ import java.util.Comparator;
 import org.junit.jupiter.api.Test;
 
 /**
- * Injects each kind of fault that needs one broker and loses no data, on one stack. Without it,
- * {@link ClusterIT}, {@link RecoveryIT} and the demo still run a whole stack through faults, and
- * each component's own tests have the other kinds.
+ * Injects every kind of fault that runs on one broker and loses no data, all on one stack. If this
+ * slow test is skipped, {@link ClusterIT}, {@link RecoveryIT} and the demo still put a whole stack
+ * through faults, and each component's own tests cover the other kinds.
  */
 @Thorough
 class EveryFaultIT {
 
-  /** The job's faults take longest, so each of them starts a step that shorter faults join. */
+  /**
+   * The schedule. Faults of the job take longest, so they are sorted first, and the shorter faults
+   * run concurrently with them.
+   */
   static final Schedule SCHEDULE =
       ShortSchedules.overlapping(
           20_268,

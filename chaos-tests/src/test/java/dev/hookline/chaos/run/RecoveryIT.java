@@ -7,7 +7,10 @@ import org.junit.jupiter.api.Test;
 /** Runs {@code recover} with a real job after the loss of each component's data, on one stack. */
 class RecoveryIT {
 
-  /** Kafka comes last, because after its loss the checkers tolerate missing events. */
+  /**
+   * The schedule. Kafka's data is lost last, because the checkers tolerate missing events from then
+   * on.
+   */
   static final Schedule SCHEDULE =
       ShortSchedules.inSequence(
           2,
@@ -15,10 +18,15 @@ class RecoveryIT {
           PipelineFault.LOSE_FLINK_STATE,
           PipelineFault.LOSE_KAFKA);
 
-  /** The usual rate would leave a slow machine little CPU for the recoveries. */
+  /**
+   * A low rate, because the default rate would leave a slow machine little CPU for the recoveries.
+   */
   private static final int DELIVERIES_PER_SECOND = 3;
 
-  /** Long enough for the 300 deliveries that fill each object table. */
+  /**
+   * The minimum duration of the traffic, which is long enough for the 300 deliveries that fill
+   * every object table.
+   */
   private static final Duration MIN_TRAFFIC = Duration.ofSeconds(100);
 
   @Test

@@ -29,10 +29,13 @@ public final class ShortSchedules {
   private static final double DURATION_FRACTION = 0.2;
   private static final int MAX_CONCURRENT = 3;
 
-  /** Long enough to fill each object table. */
+  /** The minimum duration of the traffic, which is long enough to fill every object table. */
   private static final Duration MIN_TRAFFIC = Duration.ofSeconds(15);
 
-  /** Only an inconclusive run is repeated, never a run with a violation. */
+  /**
+   * The maximum number of runs of a schedule. Only an inconclusive run is repeated, never one with
+   * a violation.
+   */
   private static final int MAX_RUNS = 3;
 
   private ShortSchedules() {}
@@ -70,8 +73,9 @@ public final class ShortSchedules {
   }
 
   private static Fault fault(FaultKind kind) {
-    // The sink's own tests break inserts of events. So these hit hourly activity and rejects.
-    // For the others any number serves, as long as the kinds get different ones.
+    // The sink's own tests already break inserts of events, so these choices select the tables of
+    // hourly activity and rejects. For other kinds any number will do, as long as each kind gets a
+    // different one.
     int choice =
         Map.<FaultKind, Integer>of(PipelineFault.CUT_INSERT, 2, PipelineFault.DROP_RESPONSE, 3)
             .getOrDefault(kind, FaultKinds.ALL.indexOf(kind));

@@ -9,10 +9,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The limit for checkpoints allows the measured sizes, and catches a state that keeps bodies. */
+/**
+ * Checks that the limit for checkpoints allows the measured sizes, but catches a state that keeps
+ * whole bodies.
+ */
 class StateBoundedTest {
 
-  /** Less than the average of the workload's bodies. */
+  /** A body size in bytes that is below the workload's average. */
   private static final long BODY = 1_200;
 
   private static List<Violation> violations(long specs, long checkpointBytes) {

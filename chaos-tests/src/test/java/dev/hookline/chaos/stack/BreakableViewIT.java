@@ -33,7 +33,7 @@ class BreakableViewIT {
     EventSchema.migrate(
         MigrationSettings.of(
             uri, EmbeddedClickHouse.WRITER, server.writerPassword(), server.analystPassword()));
-    // the view names this database
+    // The view's SQL hard-codes the default database.
     sql =
         new ClickHouseClient(
             uri,

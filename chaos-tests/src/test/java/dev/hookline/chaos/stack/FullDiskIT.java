@@ -33,15 +33,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Another program fills the disk during inserts. The engine only checks for 1 MiB of free space
- * before a block, and reports success even if the write then fails.
+ * Tests the embedded ClickHouse while another program fills the disk during inserts. The engine
+ * checks only for 1 MiB of free space before it writes a block, and reports success even if the
+ * write then fails.
  */
 class FullDiskIT {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final int DISK_MIB = 512;
 
-  /** Slightly more than the engine checks for. */
+  /** The space to leave free, which is slightly more than the 1 MiB that the engine checks for. */
   private static final int FREE_BYTES = (1 << 20) + (200 << 10);
 
   private static final int BLOCKS = 15;
@@ -122,7 +123,7 @@ class FullDiskIT {
   void aRestartUndoesAMergeThatRanOutOfSpace() {
     writer.execute(Sql.of("CREATE TABLE merged (x UInt64, y UInt8) ENGINE = MergeTree ORDER BY x"));
     writer.execute(Sql.of("INSERT INTO merged SELECT number, 1 FROM numbers(1000)"));
-    // Unlike a merge, a mutation can be made to last. Both replace a part in the same way.
+    // Use a mutation, which unlike a merge can be slowed down. Both replace a part in the same way.
     writer.execute(
         Sql.of(
             "ALTER TABLE merged UPDATE y = 1 + sleepEachRow(0.0029) WHERE 1 SETTINGS mutations_sync = 0"));
@@ -207,7 +208,10 @@ class FullDiskIT {
     return Long.parseLong(writer.text("SELECT count() FROM " + from, "TSV").strip());
   }
 
-  /** Makes the free space run out in the middle of some insert. */
+  /**
+   * Fills and frees the disk in a loop, so that the free space runs out in the middle of some
+   * insert.
+   */
   private void fillAndFreeRepeatedly(AtomicBoolean stop) {
     Path file = directory.resolve("and-others");
     try {

@@ -26,7 +26,8 @@ import java.util.Map;
 import org.awaitility.core.ConditionFactory;
 
 /**
- * {@code hookline up --with outbox} as a child process, with the settings in its data directory.
+ * Runs {@code hookline up --with outbox} as a child process, with the settings in its data
+ * directory.
  */
 public final class RunningStack implements AutoCloseable {
   public static final Duration TIMEOUT = Duration.ofMinutes(6);
@@ -44,7 +45,7 @@ public final class RunningStack implements AutoCloseable {
     this(directory, classPath, variables, "");
   }
 
-  /** Starts a stack that must give this advice to the operator. */
+  /** Starts the stack, and expects {@code up} to give this advice to the operator. */
   public RunningStack(
       Path directory, String classPath, Map<String, String> variables, String advice) {
     this(directory, launcher(directory, classPath), variables, advice);
@@ -118,7 +119,7 @@ public final class RunningStack implements AutoCloseable {
     assertThat(output.exitCode()).as(output.text()).isZero();
   }
 
-  /** Runs a command of this build. */
+  /** Runs a {@code hookline} command of the current build. */
   public CommandRun run(String... arguments) {
     return CommandRun.ofDistribution(home.directory(), arguments);
   }
@@ -143,7 +144,6 @@ public final class RunningStack implements AutoCloseable {
     return Long.parseLong(rows(sql).get(0));
   }
 
-  /** Returns the supervisor's process. */
   public ProcessHandle supervisor() {
     return ProcessHandle.of(up.pid()).orElseThrow();
   }

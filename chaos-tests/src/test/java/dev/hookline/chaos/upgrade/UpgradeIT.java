@@ -6,7 +6,10 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Upgrades the pipeline alone. The application has the same test for the oldest release. */
+/**
+ * Tests an upgrade of the pipeline without the delivery metrics, which have the same test for the
+ * oldest release.
+ */
 class UpgradeIT extends UpgradeChecks {
   @Test
   @Thorough

@@ -69,7 +69,10 @@ class ChaosWorkloadTest {
     assertThat(plans(CLOCK)).isEqualTo(plans(CLOCK));
   }
 
-  /** Whether a time falls on a whole second depends on the clock, and changes its format. */
+  /**
+   * The clock decides whether a time falls on a whole second, which changes its format but must not
+   * change the random numbers.
+   */
   @Test
   void anotherClockChangesNoPlan() {
     List<List<Object>> plans = plans(CLOCK);
@@ -79,7 +82,10 @@ class ChaosWorkloadTest {
     }
   }
 
-  /** Otherwise NotVacuous fails. ClusterIT and EveryFaultIT send at least 300 of these seeds. */
+  /**
+   * A missing object type would fail NotVacuous. ClusterIT and EveryFaultIT send at least 300
+   * deliveries with these seeds.
+   */
   @ParameterizedTest
   @ValueSource(longs = {2, 20_268})
   void theDeliveriesGiveEveryTypeOfObject(long seed) {

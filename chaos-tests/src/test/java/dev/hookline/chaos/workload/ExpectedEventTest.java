@@ -29,7 +29,10 @@ import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The workload and the job implement docs/reference/events.md independently, and must agree. */
+/**
+ * Checks that the workload's expected results agree with the job's. Both implement
+ * docs/reference/events.md independently.
+ */
 @Tag("bulk")
 class ExpectedEventTest {
 

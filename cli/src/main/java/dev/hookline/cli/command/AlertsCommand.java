@@ -38,7 +38,10 @@ import picocli.CommandLine.Parameters;
     description = "List the alert rules, or test one without sending anything.")
 public final class AlertsCommand extends InstallationCommand {
 
-  /** Prints the state of each rule. It asks the worker, whose variables may differ from ours. */
+  /**
+   * Prints the state of each alert rule. The states come from the worker, because its environment
+   * variables may differ from this command's.
+   */
   @Override
   public Integer call() {
     URI worker =
@@ -116,7 +119,10 @@ public final class AlertsCommand extends InstallationCommand {
   }
 
   private record Preview(List<String> orgs, Instant since, Instant until) {
-    /** Passes each distinct message to the reader, and returns their ids. */
+    /**
+     * Runs the rule for each organisation, passes each distinct message to {@code reader}, and
+     * returns the ids of the messages.
+     */
     Set<UUID> run(RuleQuery query, Consumer<Message> reader) {
       Set<UUID> ids = new HashSet<>();
       for (String org : orgs) {
@@ -130,8 +136,9 @@ public final class AlertsCommand extends InstallationCommand {
     }
 
     /**
-     * Runs the rule again, and returns whether it finds messages but none of the first run's. It
-     * waits a second first, because ClickHouse's {@code now()} counts whole seconds.
+     * Runs the rule again, and returns whether all its messages have different ids than in the
+     * first run, which means that the rule would alert at every run. It waits a second first,
+     * because ClickHouse's {@code now()} has a resolution of one second.
      */
     boolean changesAllIds(RuleQuery query, Set<UUID> firstIds) throws InterruptedException {
       if (firstIds.isEmpty()) {

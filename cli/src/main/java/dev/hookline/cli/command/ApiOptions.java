@@ -24,12 +24,15 @@ public final class ApiOptions {
               + " which takes them from environment variables.")
   private Optional<Path> file = Optional.empty();
 
-  /** Without credentials for the source, those of {@code hookline connect} are used. */
+  /**
+   * Loads the API settings. If they have no credentials for the source, the credentials that {@code
+   * hookline connect} has stored are used.
+   */
   public ApiConfig load(CliContext context, String source) {
     ApiConfig config =
         Settings.load(
             file.orElse(context.conf("apis.yaml")), ApiConfig.class, context.environment());
-    // Jira has no stored access, and takes the organisation of the connected GitHub.
+    // No credentials are stored for Jira, so it takes its organisation from the GitHub connection.
     String connected = source.equals("gitlab") ? source : "github";
     ConnectionStore store =
         ConnectionStore.of(context.environment()).orElse(ConnectionStore.in(context.home()));
@@ -58,7 +61,10 @@ public final class ApiOptions {
     return new ApiConfig(Optional.of(key.org()), github, gitlab, config.jira());
   }
 
-  /** Returns the organisation that the option or the settings name, and validates it. */
+  /**
+   * Returns the organisation from {@code --org}, or else from the settings. Fails if it is missing
+   * or invalid.
+   */
   public String org(ApiConfig config) {
     String name =
         org.or(config::org)

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** Prints one audit as text: a line for each count, then the examples, then the verdict. */
+/** Prints an audit report as text: one line for each count, then the examples, then the verdict. */
 final class AuditPrinter {
 
   private static final Set<String> RECOVERABLE =
@@ -23,7 +23,7 @@ final class AuditPrinter {
     this.out = out;
   }
 
-  /** Prints the report on the events, while the application's check is still to come. */
+  /** Prints the interim result for the events, before the application's check has run. */
   void printEvents(AuditReport events) {
     printDetails(events);
     out.accept(verdict("event audit", events));
@@ -44,7 +44,8 @@ final class AuditPrinter {
       out.accept(
           "  to finish the proof, see 'hookline status', and run 'hookline audit' with a longer --wait");
     }
-    // The command names the repair of an open loss, which may need a backup.
+    // If stored rows have been lost, the command prints different advice, because that repair may
+    // need a backup.
     if (!losses.isOpen() && report.failedFields().stream().anyMatch(RECOVERABLE::contains)) {
       String condition = report.settled() ? "to correct it" : "if these counts are final";
       out.accept("  " + condition + ", run 'hookline recover'");
@@ -56,7 +57,7 @@ final class AuditPrinter {
   }
 
   private void printDetails(AuditReport report) {
-    // An audit that has not settled has no result from the application's check.
+    // If the job or the worker did not catch up in time, the application's check has no result.
     Set<String> unchecked =
         report
             .application()

@@ -7,8 +7,8 @@ import picocli.CommandLine;
 import picocli.CommandLine.IFactory;
 
 /**
- * Creates commands. An {@link InstallationCommand} gets the {@link CliContext} in a field, and any
- * other command through its constructor.
+ * Instantiates commands for picocli, and gives them the {@link CliContext}. An {@link
+ * InstallationCommand} receives it in a field, and other commands through their constructor.
  */
 public final class CommandFactory implements IFactory {
 

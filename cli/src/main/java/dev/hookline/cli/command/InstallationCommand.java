@@ -6,11 +6,14 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** A command that works on any installation. It has {@code --installation} and {@code --help}. */
+/**
+ * The base class of commands that can run against any installation. It provides the {@code
+ * --installation} and {@code --help} options.
+ */
 @Command(mixinStandardHelpOptions = true)
 public abstract class InstallationCommand implements Callable<Integer> {
 
-  /** {@link CommandFactory} sets it, before picocli sets the options. */
+  /** The command's context, which {@link CommandFactory} sets before picocli parses the options. */
   protected CliContext context;
 
   @Mixin protected InstallationOption installationOption;

@@ -9,7 +9,10 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** {@code --installation}, for the commands that work on any installation. */
+/**
+ * A picocli mixin with the {@code --installation} option, which selects the installation that a
+ * command runs against.
+ */
 public final class InstallationOption {
 
   private static final String VARIABLE = "HOOKLINE_INSTALLATION";
@@ -23,7 +26,10 @@ public final class InstallationOption {
               + " stack that 'up' started.")
   private @Nullable Path file;
 
-  /** Returns the file from the option or the environment variable. */
+  /**
+   * Returns the installation file named by {@code --installation} or {@code HOOKLINE_INSTALLATION},
+   * or empty if neither is set.
+   */
   public Optional<Path> given(CliContext context) {
     return Optional.ofNullable(file)
         .or(

@@ -33,7 +33,7 @@ public final class OutboxCommand {
 
   private final CliContext context;
 
-  /** Which messages a command works on. */
+  /** The options that all subcommands share, most of which select the messages. */
   static final class Options {
     @Mixin private InstallationOption installationOption;
 
@@ -134,7 +134,11 @@ public final class OutboxCommand {
         "body", masked(body.substring(0, Math.min(body.length(), MAX_BODY_CHARACTERS))));
   }
 
-  /** An erasure changes the messages of rules, but an event must keep its body until it is sent. */
+  /**
+   * Returns whether the body of a queued event may be printed, which is not the case if it names an
+   * erased person. An erasure rewrites the messages of alert rules, but it cannot rewrite events,
+   * which must keep their body until they are sent.
+   */
   private boolean mayShowEvent(Options options, ObjectNode event, String body) {
     Terminal terminal = context.terminal(options.json);
     // The subject is the event's identity, org:source:id.

@@ -42,7 +42,10 @@ final class RejectOptions {
     return new RejectFilter(ids, Optional.ofNullable(reason), Optional.ofNullable(org), limit);
   }
 
-  /** Returns the filter for a change, which must not affect all rejects by accident. */
+  /**
+   * Returns the filter for a subcommand that changes rejects. It fails if no rejects are selected,
+   * so that all of them are only changed with an explicit {@code --all}.
+   */
   RejectFilter explicitFilter() {
     if (ids.isEmpty() && !all && reason == null && org == null) {
       throw HooklineException.error("select the rejects: give IDs, --reason, --org or --all");

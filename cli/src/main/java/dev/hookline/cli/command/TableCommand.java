@@ -65,7 +65,7 @@ public final class TableCommand {
               types.isEmpty()
                   ? DraftScope.ofObject(auditor, fullName, object)
                   : DraftScope.ofTypes(fullName, types);
-      // An event that was sent a moment ago is still on its way.
+      // Wait up to 15 s for the first event, because one that was just sent may not be stored yet.
       Sleeper.SYSTEM.pollUntil(
           System.nanoTime() + Duration.ofSeconds(15).toNanos(),
           Duration.ofMillis(500),

@@ -11,17 +11,21 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Describes the App that GitHub is asked to create. It is private, and can only read.
+ * The manifest from which GitHub creates Hookline's App. The App is private and has only read
+ * permissions.
  *
- * @param server such as {@code https://github.com}
- * @param owner the organisation or personal account
- * @param hookUrl where it delivers
+ * @param server GitHub's base URL, such as {@code https://github.com}
+ * @param owner the organisation or personal account that will own the App
+ * @param hookUrl the URL to which the App sends its webhooks
  */
 record AppManifest(String server, String owner, boolean personal, String hookUrl) {
 
   private static final int MAX_NAME_LENGTH = 34;
 
-  /** GitHub rejects a manifest that has an event without its permission. */
+  /**
+   * The events that the App subscribes to, by the permission that they require. GitHub rejects a
+   * manifest that lists an event without its permission.
+   */
   private static final Map<String, List<String>> EVENTS_BY_PERMISSION =
       Map.of(
           "metadata", List.of("repository"),
@@ -33,7 +37,7 @@ record AppManifest(String server, String owner, boolean personal, String hookUrl
           "actions", List.of("workflow_run", "workflow_job"),
           "members", List.of("membership", "team", "organization"));
 
-  /** Returns the address of a server's REST API. */
+  /** Returns the REST API URL of a GitHub server. */
   static URI apiOf(String server) {
     String host = URI.create(server).getHost();
     return URI.create(
@@ -42,7 +46,9 @@ record AppManifest(String server, String owner, boolean personal, String hookUrl
             : server.replaceAll("/api/v3$", "") + "/api/v3");
   }
 
-  /** Returns the address of the server that has a REST API. */
+  /**
+   * Returns the URL of the GitHub server that a REST API belongs to; the inverse of {@link #apiOf}.
+   */
   static String serverOf(URI api) {
     String address = api.toString().replaceAll("/+$", "");
     return address.endsWith("/api/v3")
@@ -50,7 +56,7 @@ record AppManifest(String server, String owner, boolean personal, String hookUrl
         : address.replace("://api.", "://");
   }
 
-  /** Returns where the browser posts the manifest. */
+  /** Returns the GitHub URL to which the browser posts the manifest. */
   String formUrl(String state) {
     return server
         + (personal ? "" : "/organizations/" + owner)

@@ -21,7 +21,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Connects GitHub through an App. Once the App is stored, every later step can be repeated. */
+/**
+ * Creates a GitHub App and connects it to the gateway. Once the App's credentials are stored, the
+ * remaining steps can safely be repeated by running the command again.
+ */
 final class AppSetup {
 
   private static final String FIND_EVENT =
@@ -53,14 +56,14 @@ final class AppSetup {
     this.environment = environment;
   }
 
-  /** The section {@code app} of a connection. */
+  /** The {@code app} section of a connection file, with the URL of the App's installation page. */
   public record App(String installPage) {}
 
   /** Lets the user create the App in a browser, and stores it. */
   void create(boolean personal, int port, Duration timeout)
       throws IOException, InterruptedException {
     AppManifest manifest = new AppManifest(AppManifest.serverOf(api), owner, personal, hookUrl());
-    // A published port does not reach the loopback of a container.
+    // In a container, a published port is not forwarded to loopback, so the host is configurable.
     String host = environment.getOrDefault("HOOKLINE_LISTEN_HOST", "");
     InetSocketAddress listen = new InetSocketAddress(host.isBlank() ? "127.0.0.1" : host, port);
     try (ManifestServer server = new ManifestServer(manifest, listen, this::exchange)) {
@@ -90,7 +93,10 @@ final class AppSetup {
     }
   }
 
-  /** Exchanges GitHub's code, and returns the page that installs the App. */
+  /**
+   * Exchanges the temporary code from GitHub for the App's credentials, stores them, and returns
+   * the URL of the App's installation page.
+   */
   String exchange(String code) {
     JsonNode app;
     try {
@@ -122,7 +128,10 @@ final class AppSetup {
         object("api", github, "app", object("installPage", installPage)));
   }
 
-  /** Points the stored App at the gateway, and waits for its installation and a delivery. */
+  /**
+   * Sets the App's webhook URL and secret, waits until the App is installed and one of its
+   * deliveries is stored, and returns the exit code.
+   */
   int finish(Duration timeout, String workerNote) throws InterruptedException {
     ConnectionStore store = connection.store();
     var github = store.read(connection.key(), "api", ApiConfig.GitHub.class).orElseThrow();
@@ -137,7 +146,8 @@ final class AppSetup {
         active
             ? deliveryCheck.awaitInstallation(owner, page, timeout)
             : Optional.of("the gateway lacks the file above");
-    // The worker's tasks failed until the App was installed. Saving again restarts them at once.
+    // The worker's tasks have been failing while the App was not installed. Saving the connection
+    // again makes the worker restart them immediately.
     save(
         connection.secrets(),
         github.appId().orElseThrow(),

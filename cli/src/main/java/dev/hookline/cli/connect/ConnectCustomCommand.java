@@ -17,7 +17,10 @@ import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** {@code hookline connect custom}. It stores the description in the connection's file. */
+/**
+ * {@code hookline connect custom}, which connects a sender that is described in a YAML file. The
+ * description is copied into the connection file.
+ */
 @Command(name = "custom", description = "Connect a sender that you describe in a YAML file.")
 final class ConnectCustomCommand extends ConnectSenderCommand {
 
@@ -64,7 +67,7 @@ final class ConnectCustomCommand extends ConnectSenderCommand {
     return object(ConnectedSecrets.DESCRIPTION, description);
   }
 
-  /** Returns the description that is in force; empty if the source is new. */
+  /** Returns the source's current description, or empty if the source is new. */
   private Optional<SourceDescription> previousDescription(ConnectSession connection) {
     OrganisationConfig configured;
     try {

@@ -58,7 +58,10 @@ class ConnectSenderCommand extends ConnectSecretCommand {
     super(source, instructions);
   }
 
-  /** Adds Standard Webhooks and each shipped description. The help only names them. */
+  /**
+   * Adds a subcommand for Standard Webhooks and for each built-in custom source. The help lists
+   * only their names, in its footer.
+   */
   static void addAll(CommandLine connect, CliContext context) {
     Map<String, Help> described = connect.getHelp().subcommands();
     connect.getHelpSectionMap().put(SECTION_KEY_COMMAND_LIST, help -> help.commandList(described));
@@ -113,7 +116,10 @@ class ConnectSenderCommand extends ConnectSecretCommand {
         .allMatch(CustomSources.shipped().get(source())::identifiesLike);
   }
 
-  /** Reads the resource SOURCE.txt, which a shipped source has if it is not set up as a webhook. */
+  /**
+   * Returns the setup instructions in the resource {@code SOURCE.txt}, if it exists. Built-in
+   * sources that are not configured as a webhook, such as the analytics SDKs, have one.
+   */
   private Optional<String> shippedInstructions() {
     try (InputStream in = ConnectSenderCommand.class.getResourceAsStream(source() + ".txt")) {
       return in == null ? Optional.empty() : Optional.of(new String(in.readAllBytes(), UTF_8));
@@ -122,7 +128,10 @@ class ConnectSenderCommand extends ConnectSecretCommand {
     }
   }
 
-  /** Keeps a stored {@code redact} list, so that adding a secret does not end the redaction. */
+  /**
+   * Carries over the stored {@code redact} list, so that adding a secret does not turn off the
+   * redaction.
+   */
   @Override
   protected ObjectNode sections(ConnectSession connection) {
     Optional<SourceDescription> stored =
@@ -137,7 +146,10 @@ class ConnectSenderCommand extends ConnectSecretCommand {
     return object(ConnectedSecrets.DESCRIPTION, object("redact", stored.get().redact()));
   }
 
-  /** A token is in hex, so that it needs no escaping in a URL. */
+  /**
+   * Generates a hex secret for a source that uses a token, so that it needs no escaping in a URL,
+   * and a Base64 secret otherwise.
+   */
   @Override
   Secret newSecret() {
     return usesToken() ? super.newSecret() : newBase64Secret();
@@ -149,7 +161,10 @@ class ConnectSenderCommand extends ConnectSecretCommand {
     return description != null && description.usesToken();
   }
 
-  /** Each of a sender's webhooks may have a secret of its own. */
+  /**
+   * Adds the value of {@code --secret} to the stored secrets instead of replacing them, because
+   * each of a sender's webhooks may have its own secret.
+   */
   @Override
   List<Secret> secrets(List<Secret> stored) {
     if (hasSecret()) {

@@ -36,8 +36,9 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * One source of one organisation, while a command connects it to an installation. It holds a lock,
- * so that two commands never create two secrets or two Apps.
+ * The state of a {@code connect} command while it connects one source of one organisation to an
+ * installation. It holds a file lock, so that concurrent commands cannot create two secrets or two
+ * Apps.
  */
 public final class ConnectSession implements AutoCloseable {
 
@@ -54,8 +55,8 @@ public final class ConnectSession implements AutoCloseable {
   /**
    * Stores the arguments without contacting any server.
    *
-   * @param local whether the installation reads the store itself; otherwise the user copies the
-   *     file
+   * @param local whether the gateway reads the connection store directly; if not, the user must
+   *     copy the connection file
    */
   private ConnectSession(
       ConnectionStore.Key key,
@@ -82,22 +83,26 @@ public final class ConnectSession implements AutoCloseable {
     return store;
   }
 
-  /** Returns the installation that the source is connected to. */
   public Installation installation() {
     return installation;
   }
 
-  /** Returns whether the installation reads the store itself. */
+  /**
+   * Returns whether the gateway reads the connection store directly. If not, the user must copy the
+   * connection file to the gateway.
+   */
   public boolean local() {
     return local;
   }
 
-  /** Returns the command's terminal. */
   public Terminal terminal() {
     return terminal;
   }
 
-  /** Replaces the demo's public secrets, and starts the local stack if it is not up. */
+  /**
+   * Opens a session and takes its lock. It also starts the local stack if necessary, and replaces
+   * the demo's secrets, which are public.
+   */
   static ConnectSession open(CliContext context, InstallationOption option, ConnectionStore.Key key)
       throws IOException {
     if (!EventIdentity.isOrg(key.org())) {
@@ -113,7 +118,8 @@ public final class ConnectSession implements AutoCloseable {
           "the stack did not start; fix the error above, then run 'hookline connect' again");
     }
     Installation installation = option.load(context);
-    // The local stack must not load the connections of another installation.
+    // Connections for a remote installation get their own directory, so that the local stack does
+    // not load them.
     String id = ContentHash.of(installation.gateway().toString().getBytes(UTF_8)).substring(0, 8);
     ConnectionStore store = ConnectionStore.in(context.home().resolve("installation-" + id));
     Optional<ConnectionStore> mounted = installation.connectionStore().map(ConnectionStore::new);
@@ -124,7 +130,8 @@ public final class ConnectSession implements AutoCloseable {
     } else if (mounted.isPresent()
         && mounted.get().keys().contains(key)
         && !store.keys().contains(key)) {
-      // A run in a new pod must keep the App and the secret.
+      // Copy the connection from the read-only store, so that a run in a new pod keeps the existing
+      // App and secret.
       ConnectionStore.writeFile(
           store.file(key, "yaml"), Files.readString(mounted.get().file(key, "yaml")));
     }
@@ -161,11 +168,15 @@ public final class ConnectSession implements AutoCloseable {
     return store.webhook(other).flatMap(ConnectionStore.Webhook::url);
   }
 
-  /** Stores the connection, with its further sections. A previous secret keeps its expiry. */
+  /**
+   * Writes the connection file with the given additional sections. A rotated secret keeps its
+   * expiry time.
+   */
   public void save(List<Secret> secrets, Optional<String> url, ObjectNode sections) {
     List<String> values = secrets.stream().map(Secret::reveal).toList();
     Optional<ConnectionStore.Webhook> stored = store.webhook(key);
-    // A description gets a new revision too, so that activate() waits until it is in force.
+    // A description also gets a new revision, so that activate() waits until the gateway has loaded
+    // it.
     String revision =
         stored
             .filter(
@@ -182,10 +193,10 @@ public final class ConnectSession implements AutoCloseable {
   }
 
   /**
-   * Waits until a local gateway has the stored secrets. For a remote gateway, it names the file to
-   * copy.
+   * Waits until a local gateway has loaded the stored secrets. For a remote gateway, it tells the
+   * user which file to copy, and does not wait.
    *
-   * @return whether the gateway has them
+   * @return whether the gateway has loaded the secrets
    */
   public boolean activate() throws InterruptedException {
     ConnectionStore.Webhook webhook = store.webhook(key).orElseThrow();
@@ -233,7 +244,10 @@ public final class ConnectSession implements AutoCloseable {
     return console.toString().replaceFirst("/*$", "/?org=" + org);
   }
 
-  /** Reads JSON from one of the installation's servers; a missing node if that fails. */
+  /**
+   * Fetches JSON from one of the installation's servers. Returns a {@link MissingNode} if the
+   * request fails.
+   */
   public static JsonNode get(URI server, String path) {
     try {
       return new ObjectMapper().readTree(Http.get(server.resolve(path), REQUEST_TIMEOUT).body());

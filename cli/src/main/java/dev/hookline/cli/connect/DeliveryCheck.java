@@ -14,14 +14,18 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Waits until a delivery of an App is stored, and diagnoses failures from the App's delivery log.
+ * Verifies that a GitHub App's webhooks reach ClickHouse, and diagnoses failures from the App's
+ * delivery log at GitHub.
  */
 final class DeliveryCheck {
 
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(3);
   private static final Duration REDELIVERY_INTERVAL = Duration.ofSeconds(30);
 
-  /** No import sends these, so a redelivery cannot count twice. */
+  /**
+   * The event types that are safe to redeliver, because no import creates them and so they cannot
+   * be counted twice.
+   */
   private static final Set<String> PROBES = Set.of("ping", "installation");
 
   private final GitHubAppApi api;
@@ -35,7 +39,7 @@ final class DeliveryCheck {
   /**
    * Creates a check.
    *
-   * @param isAnyStored whether one of these event ids has a row
+   * @param isAnyStored tests whether ClickHouse has stored any of the given event ids
    * @param log receives each new diagnosis
    */
   DeliveryCheck(
@@ -51,7 +55,9 @@ final class DeliveryCheck {
     this.log = log;
   }
 
-  /** Waits until the App is installed. Returns what is wrong, or empty. */
+  /**
+   * Waits until the App is installed. Returns empty on success, and the problem after a timeout.
+   */
   Optional<String> awaitInstallation(String owner, String installPage, Duration timeout)
       throws InterruptedException {
     return poll(
@@ -63,10 +69,11 @@ final class DeliveryCheck {
   }
 
   /**
-   * Waits until a delivery arrives. Returns what is wrong, or empty.
+   * Requests a redelivery, and waits until a new delivery is stored. Returns empty on success, and
+   * the problem after a timeout.
    *
-   * <p>Earlier attempts prove nothing: they may have had another address, and the first ping comes
-   * before the gateway has the secret. So it requests a redelivery.
+   * <p>Earlier attempts are ignored, because they may have gone to a different URL, and because
+   * GitHub sends its first ping before the gateway has the secret.
    */
   Optional<String> awaitDelivery(Duration timeout) throws InterruptedException {
     Set<JsonNode> oldIds =
@@ -98,7 +105,10 @@ final class DeliveryCheck {
         : "GitHub has not tried to deliver yet; a push or a comment causes a delivery";
   }
 
-  /** Returns whether a redelivery is harmless. An accepted delivery is dropped as a duplicate. */
+  /**
+   * Returns whether a delivery is safe to redeliver, because its type is one of {@link #PROBES} or
+   * because it was accepted and will be dropped as a duplicate.
+   */
   private static boolean isProbe(JsonNode attempt) {
     return PROBES.contains(attempt.path("event").asText())
         || attempt.path("status_code").asInt() / 100 == 2;
@@ -112,7 +122,7 @@ final class DeliveryCheck {
           + " has accepted a delivery, which is not stored yet; if that lasts, check that the"
           + " address leads to this gateway, and run 'hookline status'";
     }
-    // GitHub gives a failed connection a status code that no server has sent.
+    // For a failed connection, GitHub logs a status code although no server has responded.
     if (code == 0 || !status.contains(Integer.toString(code))) {
       return "GitHub cannot reach %s (%s); check the name, the certificate, the firewall and the proxy"
           .formatted(hookUrl, status);

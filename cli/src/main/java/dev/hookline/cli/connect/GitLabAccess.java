@@ -14,7 +14,9 @@ import dev.hookline.reconciler.api.ApiException;
 import dev.hookline.reconciler.api.GitLabApi;
 import java.util.Optional;
 
-/** The access to GitLab's API that {@code hookline connect gitlab} stores for the worker. */
+/**
+ * Validates the GitLab API credentials that {@code hookline connect gitlab} stores for the worker.
+ */
 final class GitLabAccess {
 
   private final CliContext context;
@@ -25,7 +27,10 @@ final class GitLabAccess {
     this.connection = connection;
   }
 
-  /** Returns the section {@code api}, or no section without a token. */
+  /**
+   * Returns an object with the connection file's {@code api} section, or an empty object if there
+   * is no token.
+   */
   ObjectNode sections() {
     Optional<ApiConfig.GitLab> access;
     try {
@@ -43,7 +48,10 @@ final class GitLabAccess {
         "api", object("url", gitlab.url(), "group", gitlab.group().orElse(null), "token", token));
   }
 
-  /** A new token is checked first, so that it never replaces a working token. */
+  /**
+   * Returns the credentials from the settings, or else the stored ones. A new token is first tested
+   * against the API, so that an invalid token never replaces a working one.
+   */
   private Optional<ApiConfig.GitLab> access() {
     Optional<ApiConfig.GitLab> stored =
         connection.store().read(connection.key(), "api", ApiConfig.GitLab.class);
@@ -53,7 +61,8 @@ final class GitLabAccess {
       return stored;
     }
     String org = connection.key().org();
-    // The ids of two servers would collide, and the token may belong to the stored server.
+    // Refuse a different server, because its ids would collide with those of the stored server, and
+    // the token may belong to the stored server.
     if (stored.isPresent() && !stored.get().url().equals(given.url())) {
       throw HooklineException.error(
           "%s is connected to %s; set HOOKLINE_GITLAB_URL to that address, or choose another name"

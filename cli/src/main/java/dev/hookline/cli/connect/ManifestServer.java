@@ -18,13 +18,16 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * Serves two pages while an App is created: the form that posts the manifest, and the page to which
- * GitHub returns. Both require the random {@code state}, so that no other site can inject an App of
- * its own.
+ * A temporary HTTP server for GitHub's App manifest flow. It serves the form that posts the
+ * manifest, and the page to which GitHub redirects afterwards. Both require a random {@code state}
+ * parameter, so that another site cannot inject its own App.
  */
 final class ManifestServer implements AutoCloseable {
 
-  /** The format of GitHub's code. It becomes part of a path. */
+  /**
+   * The format of the temporary code from GitHub. The code is validated because it is inserted into
+   * a URL path.
+   */
   static final String CODE = "[\\w-]{1,200}";
 
   private final String state = ConnectionStore.newSecret().reveal();
@@ -36,8 +39,9 @@ final class ManifestServer implements AutoCloseable {
   /**
    * Starts the server.
    *
-   * @param listen the port 0 picks a free one
-   * @param exchangeCode stores the App of a code, and returns the page that installs it
+   * @param listen the address to listen on; port 0 picks a free port
+   * @param exchangeCode exchanges GitHub's code for the App's credentials, stores them, and returns
+   *     the URL of the App's installation page
    */
   ManifestServer(AppManifest manifest, InetSocketAddress listen, UnaryOperator<String> exchangeCode)
       throws IOException {
@@ -48,7 +52,7 @@ final class ManifestServer implements AutoCloseable {
     server.start();
   }
 
-  /** Returns the address to open. */
+  /** Returns the URL that the user must open in a browser. */
   String startUrl() {
     return base() + "/start?state=" + state;
   }

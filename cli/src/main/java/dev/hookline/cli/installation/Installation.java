@@ -38,25 +38,24 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * An installation, as its file describes it: {@code conf/compose.yaml}, or the file that {@code
- * hookline up} writes.
+ * The addresses and credentials of a running Hookline, with factory methods for clients of its
+ * servers. It is loaded from an installation file, such as {@code conf/compose.yaml} or the file
+ * that {@code hookline up} writes.
  *
- * @param gateway where webhooks are sent
- * @param admin where the gateways respond to {@code /readyz}
- * @param outbox the database of the outbox, if there is one
- * @param kafka the cluster
- * @param sync whether the migrations make a topic with one replica sync each record
+ * @param gateway the URL to which webhooks are sent
+ * @param admin the admin URL of each gateway, which serves {@code /readyz}
+ * @param outbox the outbox's PostgreSQL database, if there is one
+ * @param sync whether {@code migrate} configures a single-replica topic to sync each record to disk
  * @param flink the REST API of each JobManager
- * @param clickhouse the server and its users
- * @param tables the folder with the files of the derived tables
- * @param backup where ClickHouse keeps its backups
- * @param erasure where erasures are kept outside ClickHouse
- * @param worker where the worker responds to {@code /readyz}
- * @param console the web page
- * @param gatewayConfig the gateway's file, with the secrets that sign webhooks; required for
- *     sending
- * @param connectionStore the directory of {@code hookline connect}, if the gateway reads it
- * @param credentials the directory with the admin token and Flink's key of a local stack
+ * @param tables the directory with the definitions of the user's tables
+ * @param backup where ClickHouse stores its backups
+ * @param erasure where erasures are recorded outside ClickHouse
+ * @param worker the worker's URL, which serves {@code /readyz}
+ * @param console the URL of the web page
+ * @param gatewayConfig the gateway's settings file, whose secrets are needed to sign webhooks
+ * @param connectionStore the directory in which {@code hookline connect} stores connections, if the
+ *     gateway reads it
+ * @param credentials the directory with the local stack's admin token and Flink key store
  */
 public record Installation(
     @Setting(example = "http://127.0.0.1:8080") URI gateway,
@@ -76,18 +75,19 @@ public record Installation(
     Optional<Path> credentials) {
 
   /**
-   * A ClickHouse server.
+   * The address of the ClickHouse server, and the credentials of its users.
    *
    * @param url the URL of the HTTP interface
    * @param database the database with Hookline's tables
    * @param analystPassword the password of {@code hookline_analyst}, used for queries
    * @param auditorPassword the password of {@code hookline_auditor}, for the commands that read
    *     payloads
-   * @param jobPassword the password of {@code hookline_job}, whom the migrations create
+   * @param jobPassword the password of {@code hookline_job}, needed to create that user
    * @param writerPassword the password of {@code hookline_writer}, for the commands that write
    * @param migrationUser the user that runs the migrations and may create users
    * @param migrationPassword that user's password
-   * @param cluster a cluster of one shard, on which the migrations create replicated tables
+   * @param cluster the name of a single-shard cluster on which the migrations create replicated
+   *     tables
    */
   public record ClickHouse(
       @Setting(example = "http://127.0.0.1:8123") URI url,
@@ -101,11 +101,11 @@ public record Installation(
       Optional<String> cluster) {}
 
   /**
-   * Loads the file, and registers its {@linkplain HttpCredentials credentials}.
+   * Loads an installation file, and registers its credentials with {@link HttpCredentials}.
    *
    * @param file such as {@code conf/compose.yaml}
    * @param environment the variables that the file refers to
-   * @throws HooklineException with the file, the setting and the fix
+   * @throws HooklineException if the file is missing or invalid
    */
   public static Installation load(Path file, Map<String, String> environment) {
     try {
@@ -123,7 +123,7 @@ public record Installation(
     }
   }
 
-  /** Returns a read-only client that sees no payloads. */
+  /** Returns a client for the analyst user, which can only read and cannot see payloads. */
   public ClickHouseClient analyst() {
     return client(ClickHouseConfig.ANALYST, clickhouse.analystPassword);
   }
@@ -133,7 +133,8 @@ public record Installation(
   }
 
   /**
-   * Returns a client that also reads payloads. Without the auditor's password it is the analyst's.
+   * Returns a client for the auditor user, which can also read payloads. Falls back to the analyst
+   * if the auditor's password is not set.
    */
   public ClickHouseClient auditor() {
     return clickhouse
@@ -142,7 +143,7 @@ public record Installation(
         .orElseGet(this::analyst);
   }
 
-  /** Returns the admin port of the first gateway, for what all gateways have in common. */
+  /** Returns the admin URL of the first gateway, for reading what is the same on all gateways. */
   public URI firstAdmin() {
     return admin.all().get(0);
   }
@@ -166,7 +167,7 @@ public record Installation(
         .read();
   }
 
-  /** Returns the clients with which the audit reads. */
+  /** Returns the Kafka, Flink and ClickHouse connections that the audit reads from. */
   public Connections connections() {
     return new Connections(
         kafka, new FlinkClient(flink), auditor(), () -> OutboxEvents.mayExist(outbox));
@@ -177,12 +178,18 @@ public record Installation(
     return clickhouse.writerPassword.map(password -> client(ClickHouseConfig.WRITER, password));
   }
 
-  /** Returns the erasures for the caller to close, or fails if the writer's password is not set. */
+  /**
+   * Returns an erasure service, which the caller must close. Fails if the writer's password is not
+   * set.
+   */
   public ErasureService erasures() {
     return new ErasureService(requireWriter(), erasure, outbox);
   }
 
-  /** Returns the filter for what a command prints from Kafka or from the outbox's events. */
+  /**
+   * Returns the filter that hides erased people in bodies that a command prints from Kafka or from
+   * the outbox.
+   */
   public ErasureFilter erasureFilter() {
     return new ErasureFilter(analyst(), erasure);
   }
@@ -192,7 +199,9 @@ public record Installation(
     return client(ClickHouseConfig.WRITER, requireWriterPassword());
   }
 
-  /** Returns the backups, or fails if their location or the writer's password is not set. */
+  /**
+   * Returns the backup service. Fails if the backup location or the writer's password is not set.
+   */
   public BackupService backups() {
     return new BackupService(requireWriter(), backup);
   }
@@ -222,9 +231,10 @@ public record Installation(
   }
 
   /**
-   * Applies the files of the users' tables. It waits up to 30 s for the first rows of each table.
+   * Creates and updates the user's tables from their definition files, and waits up to 30 s for the
+   * first rows of each table. Does nothing if the migration user's password is not set.
    *
-   * @return false if it has reported an error
+   * @return false if an error was reported
    */
   public boolean applyTables(Consumer<String> report) {
     return migrationClient()
@@ -255,7 +265,7 @@ public record Installation(
    *
    * @param environment the variables that the gateway's file refers to
    * @return a placeholder for an unknown organisation, so that the gateway rejects the request
-   * @throws HooklineException when the gateway's file is not named or cannot be used
+   * @throws HooklineException if {@code gatewayConfig} is not set, or the file is invalid
    */
   public String webhookSecret(String org, String source, Map<String, String> environment) {
     return organisation(org, environment).secrets(source, Instant.now()).stream()
@@ -265,10 +275,10 @@ public record Installation(
   }
 
   /**
-   * Returns an organisation of the gateway's file, with its connections. An unknown organisation
-   * has no secrets.
+   * Returns an organisation's settings from the gateway's file, including the secrets that {@code
+   * hookline connect} has stored. An unknown organisation is returned without secrets.
    *
-   * @throws HooklineException when the gateway's file is not named or cannot be used
+   * @throws HooklineException if {@code gatewayConfig} is not set, or the file is invalid
    */
   public OrganisationConfig organisation(String org, Map<String, String> environment) {
     Path file = require("gatewayConfig", gatewayConfig);

@@ -30,10 +30,11 @@ public final class InstallationMigrator {
   private InstallationMigrator() {}
 
   /**
-   * Applies what is missing: the schema first, so that no record waits for a table. If the database
-   * is new although the job has read records, it is marked as {@linkplain RecoveryState lost}.
+   * Applies the pending migrations, and then creates the missing topics, so that the tables exist
+   * before any record does. If the database had to be created although the job has already read
+   * records, it is marked as {@linkplain RecoveryState lost}.
    *
-   * @throws HooklineException with the server and its error
+   * @throws HooklineException if ClickHouse or Kafka reports an error
    */
   public static Result apply(Installation installation) {
     List<String> done = new ArrayList<>();
@@ -56,21 +57,28 @@ public final class InstallationMigrator {
     return new Result(done, report.isNewDatabase());
   }
 
-  /** Returns the advice to recover, if the new database replaces one that had events. */
+  /**
+   * Marks a newly created database as lost if the job has read records before, and in that case
+   * returns the advice to run a recovery.
+   */
   private static Optional<String> markIfLost(Installation installation) {
     try (WebhookLog log = new WebhookLog(installation.kafka())) {
       if (!log.jobHasReadRecords()) {
         return Optional.empty();
       }
     }
-    // A container that only migrates may lack the writer's password.
+    // Use the migration user, because a container that only migrates may lack the writer's
+    // password.
     MigrationSettings admin = installation.migration();
     RecoveryState.DATABASE_LOST.store(
         new ClickHouseClient(admin.endpoint(), admin.user(), admin.password(), admin.database()));
     return RecoveryState.DATABASE_LOST.problem().map(Completeness::reason);
   }
 
-  /** Refuses a new prefix while the previous topic exists: nobody would read its unread events. */
+  /**
+   * Fails if the Kafka prefix has changed while the previous topic still exists, because the unread
+   * events in that topic would never be processed.
+   */
   private static void requireSamePrefix(Installation installation) {
     Map<String, String> otherTopics;
     try (WebhookLog log = new WebhookLog(installation.kafka())) {

@@ -20,7 +20,7 @@ import java.util.function.Consumer;
 /**
  * What {@code status} shows for each organisation: its last delivery, its hooks and its secrets.
  *
- * @param known whether ClickHouse has returned the deliveries and the hooks
+ * @param known false if the deliveries and the hooks could not be read from ClickHouse
  */
 public record OrganisationStatus(
     boolean known,
@@ -28,13 +28,19 @@ public record OrganisationStatus(
     List<HookCompleteness> hooks,
     JsonNode gatewaySettings) {
 
-  /** The worker sends real parents also while no webhook arrives, so they are no delivery. */
+  /**
+   * Selects the time of each organisation's last delivery. Commit-parent events are excluded,
+   * because the worker sends them even while no webhooks arrive.
+   */
   private static final String LAST_DELIVERIES =
       """
       SELECT org, formatDateTime(max(received_at), '%Y-%m-%dT%H:%i:%SZ') AS time FROM v_events
       WHERE event_type <> {parents:String} GROUP BY org""";
 
-  /** Reads the organisations. If ClickHouse is down or fails, only their secrets are known. */
+  /**
+   * Reads the status of all organisations. If ClickHouse is down or the query fails, the result
+   * contains only the secrets.
+   */
   public static OrganisationStatus read(
       Status status, ClickHouseClient analyst, Consumer<String> warnings) {
     if (status.isUp(Component.CLICKHOUSE)) {
@@ -60,9 +66,11 @@ public record OrganisationStatus(
   }
 
   /**
-   * Returns the names: first those with missed deliveries, then by their last delivery.
+   * Returns the names of the organisations, sorted by the most missed deliveries and then by the
+   * most recent delivery.
    *
-   * @param withDemo whether to include those that have only the demo's secrets, and no event
+   * @param withDemo whether to include organisations that have no events and only the demo's
+   *     secrets
    */
   List<String> names(boolean withDemo) {
     Set<String> names = new TreeSet<>(lastDelivery.keySet());
@@ -82,7 +90,10 @@ public record OrganisationStatus(
         .toList();
   }
 
-  /** Returns the deliveries that reconcile found missing, or -1 if it has checked no hook. */
+  /**
+   * Returns the number of deliveries that reconciling found missing, or -1 if none of the
+   * organisation's hooks has been reconciled.
+   */
   long missed(String org) {
     return hooks.stream()
         .filter(hook -> hook.org().equals(org))

@@ -29,14 +29,17 @@ public record StatusReport(
     OrganisationStatus organisations,
     List<LocalProcess> processes) {
 
-  /** With more organisations, the text would not fit into a terminal of 24 lines. */
+  /**
+   * The number of organisations listed without {@code --all}, chosen so that the output fits a
+   * terminal of 24 lines.
+   */
   private static final int MAX_ORGANISATIONS = 4;
 
   private static final String COMPONENT_ROW = "%-11s %-10s %-27s %s";
   private static final String ORGANISATION_ROW = "%-22s %-27s %s";
 
   /**
-   * Returns the text.
+   * Formats the report as lines of text.
    *
    * @param all whether to list every organisation, hook and secret
    */
@@ -61,7 +64,9 @@ public record StatusReport(
     }
   }
 
-  /** A component and its local processes share a row. */
+  /**
+   * Adds the table of components. A component's local processes are shown in the component's row.
+   */
   private void addComponents(List<String> lines) {
     Map<String, String> states = new LinkedHashMap<>();
     Map<String, String> addresses = new HashMap<>();
@@ -134,7 +139,8 @@ public record StatusReport(
   }
 
   /**
-   * Counts the running tasks, whose names would not fit into the line, and names the other tasks.
+   * Formats the worker's tasks in one state. Running tasks are only counted, because their names
+   * would not fit on the line.
    */
   private static String tasksText(String state, List<String> names) {
     return state.equals("running")
@@ -166,7 +172,7 @@ public record StatusReport(
         rows);
   }
 
-  /** Returns everything as one object. */
+  /** Returns the report as the JSON object of {@code status --json}. */
   public ObjectNode json() {
     ObjectMapper json = new ObjectMapper();
     ObjectNode result = json.createObjectNode().put("up", true);

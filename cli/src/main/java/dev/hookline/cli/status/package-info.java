@@ -1,4 +1,4 @@
-/** Prints the status. */
+/** The output of {@code hookline status}. */
 @NullMarked
 package dev.hookline.cli.status;
 

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The {@code erase} command. ErasureServiceIT tests the sweep. */
+/** Tests the {@code erase} command. ErasureServiceIT tests how the rows are rewritten. */
 class EraseCommandIT {
 
   @RegisterExtension

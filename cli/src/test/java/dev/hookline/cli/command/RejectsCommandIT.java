@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code hookline rejects} on the servers of {@link AuditedLog}. */
+/** Tests {@code hookline rejects} against the servers of {@link AuditedLog}. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class RejectsCommandIT extends AuditedLog {
 
@@ -64,12 +64,12 @@ class RejectsCommandIT extends AuditedLog {
                     STACK.clickHouse().writerPassword()));
   }
 
-  /** First, because it audits the whole log. */
+  /** This test runs first, because it audits the whole topic. */
   @Test
   @Order(1)
   void aRepeatedReplayKeepsTheIdentityAndTheAuditExpectsOneRow() throws Exception {
     assertThat(rejects("replay 1/0").exitCode()).isZero();
-    run("TRUNCATE TABLE reject_decisions"); // as if it was killed after Kafka's confirmation
+    run("TRUNCATE TABLE reject_decisions"); // as if the command was killed after Kafka's ack
     assertThat(rejects("replay --all").out()).contains("1 replayed, 1 not replayed");
     assertThat(rejects("drop --all").out()).contains("1 dropped");
     // the job reads the log again
@@ -132,7 +132,7 @@ class RejectsCommandIT extends AuditedLog {
     assertThat(rejects("show 0/4").out()).contains("replayed", "{\"x\": \"xxx");
   }
 
-  /** The test writes the job's rows. */
+  /** No real job runs here, so the test inserts the rows that the job would write. */
   @Test
   void aRejectThatTheJobRejectsAgainStaysOpen() throws Exception {
     reject(93, "column_limit", "wide", opened());

@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 
-/** A backup still knows Abbott, the author of the events of {@link AuditedLog}. */
+/**
+ * Tests that an erased person does not reappear from Kafka or from an older backup. The person is
+ * Abbott, the author of the events of {@link AuditedLog}.
+ */
 class StaysErasedIT extends ImportingInstallation {
 
   @Test

@@ -24,7 +24,7 @@ class StoredEventsWaitIT {
   @RegisterExtension
   static final ServersExtension STACK = ServersExtension.with(ServerType.POSTGRES);
 
-  /** A command would send such an event again, under another identity. */
+  /** Otherwise a command would send the queued event again under a different identity. */
   @Test
   void failsWhileEventsWaitInTheOutbox() {
     Installation installation =

@@ -284,7 +284,9 @@ class ConnectCommandTest {
     assertThat(personal.json(NOWHERE).toString()).contains("push").doesNotContain("member");
   }
 
-  /** Its sleeps take no time. */
+  /**
+   * Returns a delivery check that uses the fake API's clock, so that its waits take no real time.
+   */
   private DeliveryCheck waiting(GitHubAppApi app, boolean stored) {
     return new DeliveryCheck(app, "URL", ids -> stored, api, line -> {});
   }
@@ -307,7 +309,10 @@ class ConnectCommandTest {
         .contains(FakeApiServer.TOKEN);
   }
 
-  /** As after a command that died while the browser was at GitHub. */
+  /**
+   * Creates the App with {@code --code}, as a user does if the command died while the browser was
+   * at GitHub.
+   */
   private CommandRun createApp() throws Exception {
     try (ManifestServer server = new ManifestServer(manifest, ANY_PORT, code -> code)) {
       String code = confirm(get(server.startUrl()).body()).replaceAll(".*code=|&.*", "");

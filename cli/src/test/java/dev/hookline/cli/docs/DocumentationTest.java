@@ -20,12 +20,17 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Checks that the pages, headings and tests exist that the documents and the product name. */
+/**
+ * Checks that every page, heading and test that the documents or the product's files refer to
+ * exists.
+ */
 class DocumentationTest {
 
   private static final Path ROOT = Checkout.root();
 
-  /** The pipeline's pages may point to this folder, although it can be deleted. */
+  /**
+   * The application's directory. The pipeline's pages may link to it, although it can be deleted.
+   */
   private static final Path APPLICATION = ROOT.resolve("delivery-metrics").normalize();
 
   private static final Pattern LINK = Pattern.compile("]\\(([^)#\\s]*)(?:#([^)]*))?\\)");
@@ -134,7 +139,7 @@ class DocumentationTest {
     return files;
   }
 
-  /** In the class itself or in the contract that it extends. */
+  /** Returns whether a test class, or the contract test that it extends, has this method. */
   private static boolean hasTest(Map<String, String> tests, String type, String method) {
     String source = tests.getOrDefault(type, "");
     Matcher parent = Pattern.compile("class " + type + " extends (\\w+)").matcher(source);

@@ -8,9 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import org.junit.jupiter.api.Test;
 
-/**
- * The topics that docs/install/servers.md tells an administrator to create are those of the code.
- */
+/** Checks that the topic settings in docs/install/servers.md match those in the code. */
 class TopicsDocTest {
 
   @Test

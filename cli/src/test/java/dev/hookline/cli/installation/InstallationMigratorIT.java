@@ -42,7 +42,10 @@ class InstallationMigratorIT {
 
   private EmbeddedClickHouse clickHouse;
 
-  /** The newest stored event decides, so the server is not shared. */
+  /**
+   * Starts a separate ClickHouse for each test, because the prefix check looks at the newest stored
+   * event.
+   */
   @BeforeEach
   void start(@TempDir Path directory) {
     clickHouse = EmbeddedClickHouse.startForTests(directory);

@@ -4,7 +4,7 @@ import dev.hookline.testsupport.docs.Checkout;
 import java.nio.file.Path;
 import java.util.Map;
 
-/** Installations for tests, by the file that is shipped. */
+/** Creates installations for tests from the shipped installation file. */
 public final class Installations {
 
   /** The file for docker-compose, which takes every address from the environment. */
@@ -12,7 +12,10 @@ public final class Installations {
 
   private Installations() {}
 
-  /** The servers at the addresses of these variables; nothing listens at the others. */
+  /**
+   * Returns an installation with the addresses in these variables. All other addresses point to a
+   * closed port.
+   */
   public static Installation of(Map<String, String> environment) {
     Map<String, String> nowhere =
         new java.util.HashMap<>(

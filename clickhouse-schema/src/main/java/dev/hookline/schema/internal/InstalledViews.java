@@ -83,7 +83,7 @@ final class InstalledViews {
     return comment.matches() && name.equals(comment.group(1));
   }
 
-  /** Returns the views that migrate created for a schema. Those of 0.4.0 name no schema. */
+  /** Returns the views that migrate created for a schema. */
   List<String> viewsOf(Schema schema) {
     List<String> names = new ArrayList<>();
     for (Entry entry : entries.values()) {

@@ -10,8 +10,9 @@ import java.io.Reader;
 import java.util.regex.Pattern;
 
 /**
- * Sanitizes the characters with which a payload's text could control a terminal or reorder a line.
- * They are C0, DEL, C1, Unicode's bidirectional controls, and its line and paragraph separators.
+ * Removes or escapes the characters with which untrusted text, such as a payload, could control a
+ * terminal or reorder a line. These are the C0 and C1 controls, DEL, and Unicode's bidirectional
+ * controls and line and paragraph separators.
  */
 public final class ControlCharacters {
   private static final String ALL =
@@ -27,8 +28,8 @@ public final class ControlCharacters {
   }
 
   /**
-   * Escapes control characters as JSON does, so that JSON text keeps its value. Line feeds and tabs
-   * stay.
+   * Escapes all control characters except line feeds and tabs. It uses JSON's escape syntax, so a
+   * JSON document has the same value afterwards.
    */
   public static String escape(String text) {
     return EXCEPT_LAYOUT

@@ -9,23 +9,23 @@ public class HooklineException extends RuntimeException {
 
   private final int exitCode;
 
-  /** Creates an exception that ends a command with one of {@link ExitCode}. */
+  /** Creates an exception that ends a command with the given {@link ExitCode}. */
   protected HooklineException(int exitCode, String message, @Nullable Throwable cause) {
     super(message, cause);
     this.exitCode = exitCode;
   }
 
-  /** Reports that a check ran and failed. */
+  /** Creates the exception for a check that ran and failed. */
   public static HooklineException checkFailed(String message) {
     return new HooklineException(ExitCode.CHECK_FAILED, message, null);
   }
 
-  /** Reports that the work could not be done. */
+  /** Creates the exception for a command that could not do its work. */
   public static HooklineException error(String message) {
     return new HooklineException(ExitCode.ERROR, message, null);
   }
 
-  /** Reports that the work could not be done. {@code --verbose} prints the cause. */
+  /** Like {@link #error(String)}, with a cause that {@code --verbose} prints. */
   public static HooklineException error(String message, Throwable cause) {
     return new HooklineException(ExitCode.ERROR, message, cause);
   }

@@ -32,7 +32,8 @@ import org.apache.hc.core5.util.TimeValue;
 import org.apache.hc.core5.util.Timeout;
 
 /**
- * The JVM's HTTP connection pool. It follows no redirect and never retries. Thread-safe.
+ * Sends HTTP requests over one connection pool that the whole JVM shares. It follows no redirect
+ * and never retries. Thread-safe.
  *
  * <p>It uses Apache HttpClient, because the timeout of the JDK's client does not cover the body.
  */
@@ -53,7 +54,7 @@ public final class Http {
                   .setConnectTimeout(CONNECT_TIMEOUT)
                   // bounds the TLS handshake
                   .setSocketTimeout(Timeout.ofSeconds(10))
-                  // A restarted server has closed the pooled connections.
+                  // Validates a pooled connection before reuse, as the server may have restarted.
                   .setValidateAfterInactivity(TimeValue.ofMilliseconds(1))
                   .build())
           .build();
@@ -167,7 +168,10 @@ public final class Http {
         response.getCode(),
         headers,
         new FilterInputStream(content) {
-          /** At the end of the body the connection is already back in the pool. */
+          /**
+           * Aborts the request. If the body was read to its end, the connection is already back in
+           * the pool and stays open.
+           */
           @Override
           public void close() {
             request.cancel();
@@ -175,7 +179,7 @@ public final class Http {
         });
   }
 
-  /** Closes the connections that no request uses. Later requests open new ones. */
+  /** Closes the idle connections in the pool. Later requests open new connections. */
   public static void closeIdleConnections() {
     POOL.closeIdle(TimeValue.ZERO_MILLISECONDS);
   }

@@ -25,7 +25,10 @@ public final class HttpCredentials {
 
   private HttpCredentials() {}
 
-  /** Uses Flink's certificate, and sends the admin token with each later GET to the others. */
+  /**
+   * Registers the credentials of a whole local stack: the client certificate for Flink, and the
+   * admin token for later GET requests to the admin ports and the worker.
+   */
   public static void useAll(
       Urls flink, Urls admins, Optional<URI> worker, StackCredentials credentials) {
     flink.all().forEach(url -> useCertificate(url, credentials));

@@ -11,7 +11,7 @@ public final class JsonObjects {
   private JsonObjects() {}
 
   /**
-   * Builds an object from alternating names and values. A value that a response lacks becomes null.
+   * Builds an object from alternating field names and values. A missing node becomes a JSON null.
    */
   public static ObjectNode object(@Nullable Object... fields) {
     ObjectNode object = JsonNodeFactory.instance.objectNode();

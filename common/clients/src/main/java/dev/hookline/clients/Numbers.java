@@ -26,7 +26,7 @@ public final class Numbers {
     return text.endsWith(".0") ? text.substring(0, text.length() - 2) : text;
   }
 
-  /** Formats a duration, such as {@code 45 s} or {@code 2 d 3 h}. It rounds the last unit. */
+  /** Formats a duration, such as {@code 45 s} or {@code 2 d 3 h}. The smaller unit is rounded. */
   public static String duration(double exactSeconds) {
     long seconds = Math.round(exactSeconds);
     if (seconds < MINUTE) {

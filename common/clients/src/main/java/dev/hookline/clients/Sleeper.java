@@ -7,7 +7,7 @@ import java.util.function.BooleanSupplier;
 /** Sleeps and measures elapsed time. Tests replace it to skip the wait. */
 public interface Sleeper {
 
-  /** Uses the JVM's clock. */
+  /** The real implementation, which uses {@link System#nanoTime} and blocks the thread. */
   Sleeper SYSTEM =
       new Sleeper() {
         @Override
@@ -24,11 +24,11 @@ public interface Sleeper {
   /** Returns a monotonic time, like {@link System#nanoTime}. */
   long nanoTime();
 
-  /** Blocks for the duration. */
   void sleep(Duration duration) throws InterruptedException;
 
   /**
-   * Polls until the condition holds, and returns false once {@link #nanoTime} passes the deadline.
+   * Polls until the condition holds, and then returns true. Returns false once {@link #nanoTime}
+   * has passed the deadline.
    */
   default boolean pollUntil(long deadlineNanos, Duration interval, BooleanSupplier condition)
       throws InterruptedException {

@@ -16,10 +16,10 @@ import java.util.Optional;
 /** Binds parsed YAML (maps, lists and strings) to a record. An empty string counts as not set. */
 record Binder(References references) {
 
-  /** A value that is absent or empty. */
+  /** The node that stands for an absent or empty value. */
   static final String NOT_SET = "";
 
-  /** The default for a record component without the annotation. */
+  /** The {@link Setting} that applies to a record component without that annotation. */
   private static final Setting REQUIRED =
       Required.class.getRecordComponents()[0].getAnnotation(Setting.class);
 
@@ -81,7 +81,7 @@ record Binder(References references) {
     if (node instanceof Map<?, ?> section && knownKeys.containsAll(section.keySet())) {
       return section;
     }
-    // The unknown key is not shown: it may be part of a secret without quotes.
+    // The unknown key is not shown, because it may be part of an unquoted secret.
     throw new SettingException(
         path,
         "must be one value in quotes, or a section with only " + String.join(", ", knownKeys));

@@ -17,15 +17,15 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The directory that {@code hookline connect} writes, and that gateway, worker and commands read.
- * Each connection is one settings file, {@code ORG.SOURCE.yaml}. Only its owner can read a file,
- * and it is replaced atomically.
+ * Stores the connections to senders that {@code hookline connect} sets up, and that the gateway,
+ * the worker and the commands read. Each connection is one settings file, {@code ORG.SOURCE.yaml},
+ * which only its owner can read and which is replaced atomically.
  *
  * @param directory may not exist yet
  */
 public record ConnectionStore(Path directory) {
 
-  /** Names the directory for the gateway and the worker. */
+  /** The environment variable that tells the gateway and the worker where the directory is. */
   public static final String VARIABLE = "HOOKLINE_CONNECTIONS";
 
   private static final String DEMO_SECRET = "demo-secret";
@@ -35,7 +35,7 @@ public record ConnectionStore(Path directory) {
   public record Key(String org, String source) {}
 
   /**
-   * The section {@code webhook}, which every connection has.
+   * The {@code webhook} section, which every connection's file has.
    *
    * @param secrets accepted by the gateway; the first one signs imports
    * @param url the gateway's public address; empty if it has none
@@ -52,10 +52,13 @@ public record ConnectionStore(Path directory) {
   /** A secret that the gateway accepts only before {@code until}. */
   public record PreviousSecret(Secret value, Instant until) {}
 
-  /** When {@code connect} last ran. Kubernetes gives the file itself a new time in each pod. */
+  /**
+   * The time at which {@code connect} last ran. The file's modification time would not do, because
+   * Kubernetes sets it anew in each pod.
+   */
   public record Connected(Instant at) {}
 
-  /** Returns the store of a home directory such as {@code .hookline}. */
+  /** Returns the store in a data directory such as {@code .hookline}. */
   public static ConnectionStore in(Path home) {
     return new ConnectionStore(home.resolve("connections"));
   }
@@ -91,7 +94,7 @@ public record ConnectionStore(Path directory) {
     }
   }
 
-  /** Returns a file of a connection. Its settings have the extension {@code yaml}. */
+  /** Returns the path of a connection's file. The settings file has the extension {@code yaml}. */
   public Path file(Key key, String extension) {
     return directory.resolve(key.org() + "." + key.source() + "." + extension);
   }
@@ -102,12 +105,12 @@ public record ConnectionStore(Path directory) {
     return Files.exists(file) ? Settings.load(file, section, type, Map.of()) : Optional.empty();
   }
 
-  /** Reads the section {@code webhook}; empty if the connection does not exist. */
+  /** Reads the {@code webhook} section; empty if the connection does not exist. */
   public Optional<Webhook> webhook(Key key) {
     return read(key, "webhook", Webhook.class);
   }
 
-  /** Returns the time in the section {@code connected}, or else the time of the file. */
+  /** Returns the time in the {@code connected} section, or else the file's modification time. */
   public Instant connectedAt(Key key) {
     try {
       Instant modifiedAt = Files.getLastModifiedTime(file(key, "yaml")).toInstant();
@@ -138,12 +141,12 @@ public record ConnectionStore(Path directory) {
     }
   }
 
-  /** Writes a file that {@link Settings} can load. JSON is YAML. */
+  /** Writes a file that {@link Settings} can load. It is written as JSON, which is valid YAML. */
   public static void writeFile(Path file, JsonNode settings) {
     writeFile(file, settings.toPrettyString().replace("${", "$${"));
   }
 
-  /** Writes a file atomically and durably, for its owner only. */
+  /** Writes a file atomically and durably, readable only by its owner. */
   public static void writeFile(Path file, String text) {
     Path parent = file.toAbsolutePath().getParent();
     try {

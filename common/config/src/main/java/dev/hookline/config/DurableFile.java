@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 
-/** Writes the files that the next start needs, so that they survive a power cut. */
+/** Writes files atomically and syncs them to disk, so that they survive a power cut. */
 public final class DurableFile {
   private DurableFile() {}
 
@@ -22,7 +22,7 @@ public final class DurableFile {
   public static void write(Path file, byte[] content) throws IOException {
     Path directory = Files.createDirectories(file.toAbsolutePath().getParent());
     String prefix = file.getFileName() + ".next";
-    // The temporary file of a killed writer may hold a secret.
+    // Deletes the temporary files of killed writers, because they may hold a secret.
     try (DirectoryStream<Path> leftovers =
         Files.newDirectoryStream(
             directory, entry -> entry.getFileName().toString().startsWith(prefix))) {

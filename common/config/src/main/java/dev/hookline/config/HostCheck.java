@@ -8,11 +8,11 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps web pages of other sites away from a server. Such a page can send a request across origins,
- * or point its own name at the server's address (DNS rebinding).
+ * Rejects the requests that a web page of another site makes a browser send to this server, either
+ * across origins or by pointing its own host name at the server (DNS rebinding).
  *
- * <p>No other site can own an IP address or a name without a dot. So these always pass: {@code
- * localhost}, the probes of Kubernetes, and the names of services.
+ * <p>IP addresses and host names without a dot are always allowed, because no other site can own
+ * them. That covers {@code localhost}, and the probes and service names of Kubernetes.
  *
  * @param allowedHosts further host names, without a port
  */
@@ -39,7 +39,7 @@ public record HostCheck(List<String> allowedHosts) {
   /**
    * Returns why a request must get 403; empty if it may be answered.
    *
-   * @param header returns the request's header of a name, or null
+   * @param header looks up a request header by name, and returns null if it is absent
    */
   public Optional<String> error(Function<String, @Nullable String> header) {
     String host = Objects.requireNonNullElse(header.apply("Host"), "");

@@ -1,6 +1,9 @@
 package dev.hookline.config;
 
-/** The setting {@code kafka.prefix}, with which installations share a Kafka and a Redis. */
+/**
+ * Validates the {@code kafka.prefix} setting, which lets several installations share one Kafka and
+ * one Redis.
+ */
 public final class KafkaPrefix {
 
   private KafkaPrefix() {}

@@ -6,7 +6,8 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.LoggerFactory;
 
 /**
- * Repeats a task even if it throws. An executor by itself cancels such a task, and reports nothing.
+ * Schedules a periodic task that keeps running after an exception. A plain {@link
+ * ScheduledExecutorService} would cancel the task silently.
  */
 public final class Periodic {
   private final Runnable task;

@@ -28,7 +28,8 @@ public @interface Setting {
   String example() default "";
 
   /**
-   * Whether this value may be written in place of its section. Only for the first record component.
+   * Whether the section may be written as just this value, as in {@code name: value}. It applies
+   * only to the first record component.
    */
   boolean shorthand() default false;
 
@@ -36,8 +37,8 @@ public @interface Setting {
   boolean bracketsOptional() default false;
 
   /**
-   * Whether this value, if it is written but empty, makes its optional section absent. A variable
-   * can then switch the section off. Only for the first record component.
+   * Whether an empty value turns off the whole optional section, which lets an environment variable
+   * disable the section. It applies only to the first record component.
    */
   boolean emptyDisablesSection() default false;
 }

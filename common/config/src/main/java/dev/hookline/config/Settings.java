@@ -60,7 +60,7 @@ public final class Settings {
   }
 
   /**
-   * Loads the top-level keys that a record has, from a file that also has other keys.
+   * Loads only the top-level keys that the record declares, and ignores the file's other keys.
    *
    * @throws SettingException if one of the record's settings is invalid
    */
@@ -81,8 +81,9 @@ public final class Settings {
    * Loads a file whose keys the caller validates. References are not resolved.
    *
    * @param reader gets maps, lists and strings; a key without a value has an empty string
-   * @throws SettingException with the file, if it is no YAML mapping or the reader throws an {@link
-   *     IllegalArgumentException}. If that message starts with a path, the path's line is added.
+   * @throws SettingException if the file is not a YAML mapping, or if the reader throws an {@link
+   *     IllegalArgumentException}. If the reader's message starts with the path of a setting, the
+   *     setting's line number is added.
    */
   public static <T> T read(Path file, Function<Map<String, Object>, T> reader) {
     String yaml = SettingFile.read("", file);

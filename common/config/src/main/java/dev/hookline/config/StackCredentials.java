@@ -17,10 +17,16 @@ import javax.net.ssl.TrustManagerFactory;
  * up} generates them.
  */
 public record StackCredentials(Path directory) {
-  /** Names the directory. It is no setting, so that it also applies with a user's older files. */
+  /**
+   * The environment variable that names the directory. It is not a setting, so that it also takes
+   * effect if a user keeps older settings files.
+   */
   public static final String VARIABLE = "HOOKLINE_CREDENTIALS";
 
-  /** PKCS12 needs a password. It is no secret: the file's permissions protect the key. */
+  /**
+   * The key store's password, which PKCS12 requires. It is not secret, because the file's
+   * permissions protect the key.
+   */
   public static final String KEY_STORE_PASSWORD = "hookline";
 
   /** Returns the credentials that {@link #VARIABLE} names; empty outside a local stack. */
@@ -30,7 +36,7 @@ public record StackCredentials(Path directory) {
         .map(path -> new StackCredentials(Path.of(path)));
   }
 
-  /** Returns the file with the Authorization header's token for the worker and the admin port. */
+  /** Returns the file with the bearer token for the worker and the admin port. */
   public Path adminToken() {
     return directory.resolve("admin-token");
   }

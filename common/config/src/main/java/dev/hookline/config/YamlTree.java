@@ -17,7 +17,7 @@ import org.yaml.snakeyaml.error.MarkedYAMLException;
 
 /**
  * A YAML file as maps, lists and strings, with the line of each value. It rejects aliases and tags,
- * because a parser silently reads {@code *-prod} as -prod, and {@code !staging} as nothing.
+ * because the parser would silently read {@code *-prod} as -prod, and {@code !staging} as nothing.
  */
 final class YamlTree {
 
@@ -50,7 +50,10 @@ final class YamlTree {
     return root;
   }
 
-  /** Returns "line N" for the longest path that a message starts with, or an empty string. */
+  /**
+   * Returns "line N" for the setting whose path starts the message, or else an empty string. If
+   * several paths match, the longest wins.
+   */
   String lineOf(String message) {
     return lineByPath.keySet().stream()
         .filter(path -> message.startsWith(path + " ") || message.startsWith(path + "."))
@@ -59,7 +62,10 @@ final class YamlTree {
         .orElse("");
   }
 
-  /** Omits the parser's full message, because it quotes the file, which may hold secrets. */
+  /**
+   * Converts a parser error to a {@link SettingException}. It omits the parser's full message,
+   * because that quotes the file, which may hold secrets.
+   */
   private static SettingException syntaxError(JsonProcessingException e, String yaml) {
     if (e.getCause() instanceof MarkedYAMLException marked) {
       int index = marked.getProblemMark().getLine();
@@ -76,7 +82,10 @@ final class YamlTree {
         "cannot be used: " + e.getOriginalMessage().lines().findFirst().orElse(""));
   }
 
-  /** Keeps scalars as strings, so that YAML does not convert {@code 0123} or {@code no}. */
+  /**
+   * Parses one node. Scalars stay strings, so that values such as {@code 0123} and {@code no} are
+   * not converted to a number or a boolean.
+   */
   private Object node(String path, YAMLParser parser) throws IOException {
     int line = parser.currentTokenLocation().getLineNr();
     lineByPath.putIfAbsent(path, line);

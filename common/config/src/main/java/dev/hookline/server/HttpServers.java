@@ -52,8 +52,8 @@ public final class HttpServers {
 
   /**
    * Creates a server with {@code /livez}, {@code /readyz} and {@code /metrics}. It rejects requests
-   * from the web pages of other sites. In a local stack, all other routes and the reason of {@code
-   * /readyz} need the {@linkplain StackCredentials admin token}.
+   * from the web pages of other sites. In a local stack, the {@linkplain StackCredentials admin
+   * token} is required for all other routes, and to see why {@code /readyz} fails.
    *
    * @param readinessError why the process is not ready; empty if it is ready
    * @param metrics in Prometheus's text format

@@ -6,7 +6,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * The main method of a server: {@code --config FILE}, one line for a failure, and the exit code.
+ * The shared main method of the servers. It parses {@code --config FILE}, and if the start fails,
+ * prints one line and exits with an error code.
  */
 public final class ServerMain {
   /** The exit code of a server that cannot start or continue. */

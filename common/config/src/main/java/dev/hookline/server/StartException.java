@@ -1,6 +1,6 @@
 package dev.hookline.server;
 
-/** A server could not start, although its settings are valid. The message is one line. */
+/** Thrown if a server cannot start, although its settings are valid. The message is one line. */
 public final class StartException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

@@ -6,8 +6,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Finds the AI assistant that a trailer names. Returns a name from a fixed list, never text from
- * the message.
+ * Finds the AI assistant that a git trailer such as {@code Co-authored-by} names. The result is
+ * always a name from a fixed list, never text from the message.
  */
 final class Assistants {
   /**
@@ -45,7 +45,7 @@ final class Assistants {
           product("Windsurf", "windsurf", NO_ADDRESS),
           firstName("Unnamed", "llm|ai(?=$| assistant| agent)", NO_ADDRESS));
 
-  /** A trailer, or a footer such as "Generated with [Claude Code](...)" after an emoji. */
+  /** Matches a trailer, or a footer such as "Generated with [Claude Code](...)" after an emoji. */
   private static final Pattern LINE =
       Pattern.compile(
           "(?i)\n[^\\w\r\n>\\[`\"'-]{0,8}+(?:(co-authored-by):|(?:ai-)?(?:assisted|generated|made)"

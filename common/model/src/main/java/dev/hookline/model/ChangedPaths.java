@@ -27,7 +27,7 @@ public final class ChangedPaths {
     this.maxLength = Math.min(MAX_COMMIT_LENGTH, MAX_PUSH_LENGTH / Math.max(1, commits));
   }
 
-  /** Adds a file. The order of the calls does not affect the result. */
+  /** Adds a changed file. The order of the calls does not affect the result. */
   public void add(String path) {
     insert(path);
     while (length > maxLength && depth > 0) {

@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * A commit that a push to a branch lists. It shares its event id with that push.
+ * A commit that is listed in a push to a branch. It has the same event id as the push.
  *
  * @param sha id of the commit
  * @param position position in the push, from 1 for the oldest

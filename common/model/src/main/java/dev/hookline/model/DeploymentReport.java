@@ -3,9 +3,9 @@ package dev.hookline.model;
 import java.time.Instant;
 
 /**
- * A deployment that was reported to the API, or by {@link Reconciliations Flux}. If several reports
- * have the same id, a void report wins, and otherwise the newest report. A retry keeps the time of
- * its first receipt.
+ * A deployment that was reported to Hookline's API or by {@linkplain FluxReportIds Flux}. If
+ * several reports have the same id, a report with the status "void" wins, and otherwise the newest
+ * report. A retried report keeps the time at which it was first received.
  *
  * @param id the sender's id, unique in the organisation
  * @param repository full name, such as acme/orders; empty if not reported

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param isMarkedNonProduction whether the provider says that it is not
  * @param sha deployed commit
  * @param ref branch, tag or commit that was requested
- * @param payloadHashes possible commit hashes in the deployment's own data
+ * @param payloadHashes strings in the deployment's custom payload that look like commit hashes
  * @param deploymentCreatedAt when the deployment was created
  * @param url page of the deployment, such as its log
  * @param pullRequestRunAt when the CI run that deploys began, if it runs for a pull request

@@ -4,9 +4,10 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An incident that was reported to the API. If several reports have the same id, a void report
- * wins, and otherwise the newest report. An open report wins over a resolved report only if it has
- * the status reopened. A retry keeps the time of its first receipt.
+ * An incident that was reported to Hookline's API. If several reports have the same id, a withdrawn
+ * (void) report wins, and otherwise the newest report. However, an open report replaces a resolved
+ * report only if its status is "reopened". A retried report keeps the time at which it was first
+ * received.
  *
  * @param id the sender's id, unique in the organisation
  * @param severity as reported; may be empty

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * The newest state of an issue.
  *
  * @param id the provider's id
- * @param repoId repository or project
+ * @param repoId id of its repository or project
  * @param issueKey such as #12 or SHOP-12
  * @param type such as Bug; may be empty
  * @param isSubtask whether it is a sub-task of another issue
@@ -18,10 +18,10 @@ import org.jspecify.annotations.Nullable;
  * @param closeReason completed, not_planned or duplicate, as the provider marks it; empty if it has
  *     no resolution
  * @param assigneeId account that it is assigned to; may be empty
- * @param createdAt when it was created
  * @param dueAt when it or its milestone is due
  * @param resolvedAt when it was resolved last, if the provider says so
- * @param namedDeployment deployment that its text names, as deployment: 123; may be empty
+ * @param namedDeployment id of the deployment that its text names, as in {@code deployment: 123};
+ *     may be empty
  * @param deleted whether it was deleted or moved away
  * @param url its page
  * @param resolution Jira: name of its resolution, such as Won't Do; may be empty
@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
  * @param parentKey its epic, or the issue that it is a part of, such as SHOP-3 or acme/shop#3; may
  *     be empty
  * @param parentTitle Jira: title of that parent; may be empty
- * @param hierarchyLevel above 0 if it only holds other issues; null for a sub-task, or if the
- *     provider does not say
+ * @param hierarchyLevel above 0 if it is a container of other issues, such as an epic; null for a
+ *     sub-task, or if the provider does not say
  */
 public record Issue(
     Origin origin,

@@ -5,8 +5,7 @@ import java.time.Instant;
 /**
  * A change of the status, the resolution or the epic link of an issue.
  *
- * @param repoId repository or project
- * @param issueId issue
+ * @param repoId id of the repository or project
  * @param at when it changed
  * @param field status, resolution, {@link #INITIAL_STATUS} or {@link #EPIC_LINK}
  * @param fromId id of the old value
@@ -28,13 +27,15 @@ public record IssueTransition(
     String toCategory)
     implements RepositoryObject {
   /**
-   * Marks a row that holds the first status of a new issue, with its category, instead of a change.
+   * The {@code field} of a row that records a new issue's first status and its category, rather
+   * than a change.
    */
   public static final String INITIAL_STATUS = "initial_status";
 
   /**
-   * Marks a change of Jira Data Center's Epic Link, whose names are keys. The issue has the link in
-   * a custom field with another id on each server, so only the changelog tells it.
+   * The {@code field} of a change of Jira Data Center's Epic Link, where the old and new names are
+   * issue keys. The link is read from the changelog, because the issue itself has it in a custom
+   * field whose id differs between servers.
    */
   public static final String EPIC_LINK = "epic_link";
 
@@ -47,12 +48,12 @@ public record IssueTransition(
     toCategory = Limits.text(toCategory);
   }
 
-  /** Returns the closing of an issue whose only statuses are open and closed. */
+  /** Returns the transition from open to closed, for an issue that has no other statuses. */
   public static IssueTransition closed(Issue issue, Instant at) {
     return ofStatus(issue, at, "open", "closed", "done");
   }
 
-  /** Returns the reopening of an issue whose only statuses are open and closed. */
+  /** Returns the transition from closed to open, for an issue that has no other statuses. */
   public static IssueTransition reopened(Issue issue, Instant at) {
     return ofStatus(issue, at, "closed", "open", "new");
   }

@@ -8,8 +8,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * What a commit message, or the title and description of a pull request, refers to. The text itself
- * is not stored. Each list has distinct entries in the order of the text.
+ * The commits, pull requests and issues that a commit message, or a pull request's title and
+ * description, refers to. The text itself is not stored. Each list has distinct entries in the
+ * order of the text.
  *
  * @param cherryPickedFrom commits named by the trailer {@code cherry picked from commit}
  * @param revertedCommits commits named by {@code This reverts commit}
@@ -37,7 +38,7 @@ public record Mentions(
   /** The maximum number of entries of each list. */
   public static final int MAX_ENTRIES = 16;
 
-  /** A text that refers to nothing. */
+  /** The mentions of a text that refers to nothing. */
   public static final Mentions NONE =
       new Mentions(
           List.of(), List.of(), List.of(), "", List.of(), List.of(), List.of(), "", List.of());

@@ -10,7 +10,7 @@ public final class Placeholders {
 
   private static final String PREFIX = "erased-";
 
-  /** No hex digits, so that no placeholder looks like a commit hash. */
+  /** The letters of a placeholder. None is a hex digit, so it never looks like a commit hash. */
   private static final String LETTERS = "ghjkmnpqrstvwxyz";
 
   private static final int LENGTH = 10;

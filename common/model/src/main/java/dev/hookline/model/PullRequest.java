@@ -13,9 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param authorLogin login of that account; may be empty
  * @param authorIsBot whether the provider calls that account a bot
  * @param state open, merged or closed
- * @param draft whether it is a draft
  * @param createdAt when it was opened
- * @param mergedAt when it was merged
  * @param closedAt when it was merged or closed
  * @param mergeCommitSha commit that brought it into its base branch; empty unless merged
  * @param headRepoId repository of its branch; differs from repoId for a fork

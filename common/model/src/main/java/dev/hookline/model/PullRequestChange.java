@@ -12,7 +12,6 @@ import java.util.Set;
  * @param action opened, ready_for_review, converted_to_draft, closed, reopened, review_requested,
  *     or updated for anything else
  * @param state open, merged or closed
- * @param draft whether it is a draft
  * @param headSha last commit of its branch
  * @param baseRef its target branch
  * @param baseSha commit of that branch; empty if unknown

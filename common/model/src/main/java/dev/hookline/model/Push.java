@@ -35,8 +35,8 @@ public record Push(
     long commitCount)
     implements RepositoryObject {
   /**
-   * If the worker fetches the commits of a truncated push, their event id is this prefix and the
-   * push's event id.
+   * The prefix of the event id under which the worker stores the commits that it fetches for a
+   * truncated push. The push's own event id follows the prefix.
    */
   public static final String FETCHED_COMMITS_PREFIX = "import:commits:";
 

@@ -9,8 +9,6 @@ import java.time.Instant;
  * @param tag tag of the released commit
  * @param ref branch or commit that the tag was made from; may be empty
  * @param sha released commit; empty if the event names only the tag
- * @param isPrerelease whether it is a pre-release
- * @param createdAt when it was created
  * @param publishedAt when it was published, or promoted from a pre-release
  * @param url its page
  */

@@ -17,7 +17,7 @@ public record Repository(
     defaultBranch = Limits.id(defaultBranch);
   }
 
-  /** Creates a repository that is in use. */
+  /** Creates a repository that is not archived. */
   public Repository(Origin origin, long repoId, String name, String defaultBranch) {
     this(origin, repoId, name, defaultBranch, /* isArchived= */ false);
   }

@@ -8,15 +8,14 @@ import java.time.Instant;
  * @param number number of the pull request
  * @param kind review, review_comment (on the code) or comment
  * @param id the provider's id of the review or comment
- * @param submittedAt when it was submitted
- * @param precedesClose whether it was given before the merge or close, although the time may be
- *     later; set only if the time is that of receipt
+ * @param precedesClose whether the review is known to precede the merge or close, even if {@code
+ *     submittedAt} is later; set only if the provider sends no time, so that {@code submittedAt} is
+ *     the time of receipt
  * @param reviewerId account that wrote it; empty if it was deleted
  * @param reviewerIsBot whether the provider calls that account a bot
  * @param isByAuthor whether that account opened the pull request
  * @param isByOutsider whether the repository is public, and that account has no association with it
  * @param state approved, changes_requested, commented or dismissed
- * @param deleted whether it was deleted
  */
 public record Review(
     Origin origin,

@@ -5,14 +5,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An alert of Alertmanager or Grafana, from its start to its resolve. A resolved state wins over a
- * firing state, whichever arrives last.
+ * An alert of Alertmanager or Grafana, from its start until it is resolved. A resolved state wins
+ * over a firing state, whichever arrives last.
  *
  * @param id the fingerprint and the start in epoch milliseconds
  * @param fingerprint the sender's hash of the labels
  * @param severity the label {@code severity}; {@code unset} if there is none
  * @param labels each as {@code name=value}
- * @param resolvedAt null if no resolve has arrived
+ * @param resolvedAt null until a notification reports the alert as resolved
  * @param url the page of its rule; may be empty
  */
 public record ServiceAlert(

@@ -3,7 +3,7 @@ package dev.hookline.model;
 import java.time.Instant;
 
 /**
- * A tag and a commit that it was pushed to. A tag that was moved has one object for each commit,
+ * A git tag and the commit that it points to. A tag that was moved has one object for each commit,
  * and the newest object applies.
  *
  * @param name name, without refs/tags/

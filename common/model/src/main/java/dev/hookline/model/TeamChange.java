@@ -3,12 +3,12 @@ package dev.hookline.model;
 import java.time.Instant;
 
 /**
- * An account that joined or left a team.
+ * Records that an account joined or left a team.
  *
  * @param at when the event was received; 1970 for imported members
- * @param teamId team; 0 if the account left the organisation, and with it every team
+ * @param teamId id of the team; 0 if the account left the organisation, and with it every team
  * @param team short name of the team
- * @param accountId account; empty if the team was deleted
+ * @param accountId id of the account; empty if the team was deleted
  * @param joined whether it joined; otherwise it left
  */
 public record TeamChange(

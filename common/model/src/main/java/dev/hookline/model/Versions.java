@@ -43,8 +43,9 @@ public final class Versions {
   }
 
   /**
-   * Returns a version that makes the latest state win, but is lower than every version from {@link
-   * #latest} with a time after 1978. To achieve this, it drops 4 bits of the hash.
+   * Returns a version for a provisional state. Among provisional states the latest wins, but each
+   * loses against every version from {@link #latest} with a time after 1978. To achieve this, the
+   * version is shifted right, which drops 4 bits of the hash.
    */
   public static long provisional(Instant time, long hash) {
     return latest(time, 0, hash) >>> 4;

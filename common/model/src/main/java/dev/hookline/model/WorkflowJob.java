@@ -9,7 +9,6 @@ import org.jspecify.annotations.Nullable;
  * @param runId run that it belongs to
  * @param attempt attempt of the run
  * @param id the provider's id
- * @param name name of the job
  * @param status such as queued, in_progress or completed
  * @param conclusion such as success or failure; empty until it is completed
  * @param createdAt when it was created; GitLab creates the jobs of all stages at once

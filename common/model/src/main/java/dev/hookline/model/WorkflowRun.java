@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The newest state of one attempt of a CI run.
  *
- * @param runId run; a re-run keeps the id
+ * @param runId id of the run; a re-run keeps the id
  * @param attempt number of the attempt, from 1
  * @param workflow name of the workflow
  * @param workflowId the provider's id of the workflow; 0 if it sends none

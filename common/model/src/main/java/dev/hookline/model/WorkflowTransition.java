@@ -4,10 +4,10 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A state of a CI run or job that the provider's later events no longer show.
+ * An intermediate state of a CI run or job, which is stored separately because the provider's later
+ * events no longer show it.
  *
- * @param runId run
- * @param jobId job; 0 for a state of the whole run
+ * @param jobId id of the job; 0 for a state of the whole run
  * @param state for a job, {@link #WAITING} or {@link #QUEUED}; for a pipeline that can be retried,
  *     failure or cancelled
  * @param at when the state began

@@ -10,8 +10,8 @@ import java.util.UUID;
 import java.util.function.Predicate;
 
 /**
- * The messages of one destination. Any number of senders may use it at once; only PostgreSQL's
- * clock counts.
+ * The outbox messages of one destination, as a queue from which workers lease messages to send. Any
+ * number of workers may use it at once, and all times come from PostgreSQL's clock.
  */
 public final class DestinationQueue {
   private static final ObjectReader HEADERS = new ObjectMapper().readerForMapOf(String.class);
@@ -59,20 +59,21 @@ public final class DestinationQueue {
   private final OutboxDatabase database;
   private final String destination;
 
-  /** Selects one destination's messages in the database, which the caller closes. */
+  /** Creates the queue of a destination. The caller closes the database. */
   public DestinationQueue(OutboxDatabase database, String destination) {
     this.database = database;
     this.destination = destination;
   }
 
-  /** Returns the destination's name. */
   public String destination() {
     return destination;
   }
 
   /**
-   * Marks due messages as sending, and returns them. An abandoned message must not be sent: it
-   * keeps its lease, so that a late response can still be recorded.
+   * Leases the messages that are due, which marks them as sending. The result may include
+   * {@linkplain LeasedMessage#abandoned abandoned} messages, whose earlier lease expired without an
+   * outcome. The caller must not send those: they keep their old lease token, so that a late
+   * response can still be recorded.
    *
    * @param maxBytes the maximum total size of all bodies; the last body may exceed it
    * @param duration the lease duration; after it another worker may take the messages
@@ -98,9 +99,13 @@ public final class DestinationQueue {
         maxBytes);
   }
 
-  /** Records outcomes. It is idempotent, and only the first outcome of a lease counts. */
+  /**
+   * Records the outcomes of send attempts. It is idempotent, because only the first outcome of each
+   * lease counts.
+   */
   public void recordAttempts(List<Attempt> attempts) {
-    // An event that Kafka has confirmed needs no row: the job drops a duplicate.
+    // An event is deleted once Kafka has acknowledged it. No row is needed to prevent a second
+    // send, because the job drops duplicates.
     Predicate<Attempt> isSentEvent =
         attempt -> destination.equals(Message.EVENTS) && attempt.state() == MessageState.SENT;
     List<Attempt> deleted = attempts.stream().filter(isSentEvent).toList();
@@ -122,8 +127,8 @@ public final class DestinationQueue {
   }
 
   /**
-   * Drops the next message of each key if a later message resolves it. Returns whether it dropped
-   * any.
+   * Drops the first unsent message of each order key if a later message resolves it, such as an
+   * alert that has ended in the meantime. Returns whether any message was dropped.
    */
   public boolean dropResolved() {
     return database.update(DROP_RESOLVED, destination) > 0;

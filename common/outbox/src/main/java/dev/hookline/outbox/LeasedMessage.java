@@ -5,10 +5,11 @@ import java.util.Map;
 import java.util.UUID;
 
 /**
- * A message that one worker may send now.
+ * An outbox message that one worker has leased in order to send it.
  *
  * @param lease the token required to record the outcome
- * @param since the time of its cause, or else of its insert
+ * @param since when the message's cause occurred, or if that is unknown, when the message was
+ *     inserted
  * @param attempts the number of earlier attempts
  * @param abandoned whether an earlier lease has ended without an outcome
  */

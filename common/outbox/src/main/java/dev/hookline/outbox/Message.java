@@ -14,18 +14,19 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A message to insert.
+ * A message to insert into the outbox: the result of an alert rule, or an event for Kafka.
  *
  * @param id from {@link MessageIds}
- * @param rule empty for an event of the gateway
- * @param subject what it is about; the key of a Kafka record
- * @param orderKey messages with one key are sent one after the other; null for any order
- * @param resolves whether it ends what the earlier messages of its key reported
+ * @param rule the name of the alert rule; empty for an event of the gateway
+ * @param subject what the message is about; it is also the record's key if the destination is Kafka
+ * @param orderKey messages with the same key are sent one at a time, in order; null for any order
+ * @param resolves whether it reports the end of what earlier messages with its order key reported
  * @param text a human-readable summary
  * @param headers the headers of a Kafka record
- * @param causedAt null if unknown
- * @param ttl counted from the insert; null for never
- * @param onceKeys distinct keys; the message is ignored if any earlier message had one of them
+ * @param causedAt when the message's cause occurred; null if unknown
+ * @param ttl how long after its insert the message expires; null if it never expires
+ * @param onceKeys distinct deduplication keys; the message is ignored if an earlier message had any
+ *     of them
  */
 public record Message(
     UUID id,
@@ -49,8 +50,9 @@ public record Message(
   public static final String EVENTS = Topics.WEBHOOK_EVENTS;
 
   /**
-   * Wraps an event that Kafka has not confirmed. A different body with the same identity is a
-   * separate message: the job counts and keeps it as a conflict.
+   * Creates the message for an event that Kafka has not acknowledged. An event with the same
+   * identity but a different body becomes a separate message, so that the job can record the
+   * conflict.
    */
   public static Message of(WebhookRecord event) {
     Map<String, String> headers = new LinkedHashMap<>();

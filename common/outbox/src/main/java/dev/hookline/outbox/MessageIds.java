@@ -6,13 +6,19 @@ import dev.hookline.contract.ContentHash;
 import java.util.HexFormat;
 import java.util.UUID;
 
-/** Computes deterministic message ids. Changing this class sends every current message again. */
+/**
+ * Computes deterministic message ids. If the computation changes, every current message gets a new
+ * id and is sent again.
+ */
 public final class MessageIds {
   private static final String VERSION = "1";
 
   private MessageIds() {}
 
-  /** The first 128 bits of the SHA-256 of the fields, each prefixed with its length in bytes. */
+  /**
+   * Returns the first 128 bits of the SHA-256 of the fields, each prefixed with its length in
+   * bytes.
+   */
   public static UUID of(String... fields) {
     StringBuilder text = new StringBuilder(VERSION);
     for (String field : fields) {

@@ -2,22 +2,22 @@ package dev.hookline.outbox;
 
 import java.util.Locale;
 
-/** The states of a message. */
+/** The delivery state of an outbox message. */
 public enum MessageState {
-  /** It waits for its turn or its next attempt. */
+  /** The message waits for its turn or for its next attempt. */
   PENDING,
-  /** A worker has a lease on it. */
+  /** A worker has leased the message. */
   SENDING,
   /**
-   * It may have arrived, and its destination has {@code onUnknown: hold}. It blocks its key until
-   * an operator decides.
+   * It is unknown whether the message arrived, and its destination has {@code onUnknown: hold}.
+   * Later messages with the same order key wait until an operator retries or drops it.
    */
   HELD,
-  /** The destination has confirmed it. */
+  /** The destination has acknowledged the message. */
   SENT,
-  /** It has no attempts left, has expired, or got a 410. */
+  /** The message has used up its attempts, has expired, or was answered with HTTP 410. */
   FAILED,
-  /** An operator dropped it, or a later message resolved it. */
+  /** An operator dropped the message, or a later message resolved it. */
   DROPPED;
 
   @Override

@@ -7,9 +7,9 @@ import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 
-/** Inserts messages. */
+/** Inserts messages into the outbox table, and records since when each alert rule is active. */
 public final class Outbox {
-  /** A caller ends a batch when its bodies reach this size. */
+  /** The total size of message bodies at which a caller should end a batch of inserts. */
   public static final int BATCH_BYTES = 4 << 20;
 
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -36,7 +36,7 @@ public final class Outbox {
 
   private final OutboxDatabase database;
 
-  /** Uses the database, which the caller closes. */
+  /** Creates an outbox on the given database, which the caller closes. */
   public Outbox(OutboxDatabase database) {
     this.database = database;
   }
@@ -47,8 +47,9 @@ public final class Outbox {
   }
 
   /**
-   * Commits messages in their order. A message whose id is already in the table is ignored. So is a
-   * message with a known {@linkplain Message#onceKeys once key}; its other keys become known too.
+   * Inserts and commits messages in the given order. A message is ignored if its id is already in
+   * the table, or if one of its {@linkplain Message#onceKeys deduplication keys} was seen before.
+   * In the second case, its other keys are still recorded as seen.
    *
    * @return how many were new
    */
@@ -80,19 +81,22 @@ public final class Outbox {
         onceKeys.size());
   }
 
-  /** Returns the time of the first call with these arguments since {@link #stopRule}. */
+  /**
+   * Returns since when a rule has been active for a destination and an organisation. The first call
+   * records the current time, which is kept until {@link #stopRule}.
+   */
   public Instant startRule(String rule, String destination, String org) {
     return database
         .query(START_RULE, row -> row.getTimestamp(1).toInstant(), rule, destination, org)
         .get(0);
   }
 
-  /** Forgets when a rule started, because it is off. */
+  /** Deletes the start times of a rule that has been turned off. */
   public void stopRule(String rule) {
     database.update("DELETE FROM outbox_rule_starts WHERE rule = ?", rule);
   }
 
-  /** Whether events of the gateway still wait for Kafka. */
+  /** Returns whether any event of the gateway is still waiting to be sent to Kafka. */
   public boolean hasEvents() {
     return !database
         .query(
@@ -102,7 +106,7 @@ public final class Outbox {
         .isEmpty();
   }
 
-  /** PostgreSQL's text cannot hold a NUL. */
+  /** Replaces NUL characters by spaces, because PostgreSQL's text type cannot hold them. */
   static String withoutNul(String text) {
     return text.replace('\0', ' ');
   }

@@ -13,7 +13,7 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Reads and changes messages for operators, and cleans the table. */
+/** Lists, retries and drops outbox messages for operators, and removes old messages. */
 public final class OutboxAdmin {
   private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -65,7 +65,10 @@ public final class OutboxAdmin {
               AND (state = 'pending' OR due_at < now()) LIMIT 10000 FOR UPDATE SKIP LOCKED))
       """;
 
-  /** Deletes finished messages after 30 days. No rule returns a cause of that age again. */
+  /**
+   * Deletes finished messages after 30 days. They are no longer needed for deduplication, because
+   * no rule returns a cause that old.
+   */
   private static final String PURGE =
       """
       DELETE FROM outbox WHERE id = ANY (ARRAY(
@@ -90,7 +93,7 @@ public final class OutboxAdmin {
       @Nullable String org,
       @Nullable String destination,
       @Nullable MessageState state) {
-    /** Every message. */
+    /** Selects every message. */
     public static final Selection ALL = new Selection(null, null, null, null);
 
     /** Returns the four fields as parameters, followed by a statement's other parameters. */
@@ -103,7 +106,7 @@ public final class OutboxAdmin {
   }
 
   /**
-   * The open messages of a destination.
+   * The counts of a destination's messages that are neither sent nor dropped.
    *
    * @param pending includes messages that are being sent
    * @param failed includes held messages, which also need an operator
@@ -113,12 +116,12 @@ public final class OutboxAdmin {
 
   private final OutboxDatabase database;
 
-  /** Uses the database, which the caller closes. */
+  /** Creates an instance on the given database, which the caller closes. */
   public OutboxAdmin(OutboxDatabase database) {
     this.database = database;
   }
 
-  /** The newest messages, with their history and without their bodies. */
+  /** Returns the newest selected messages, with their history and without their bodies. */
   public List<ObjectNode> list(Selection selection, int limit) {
     return database.query(LIST, OutboxAdmin::json, selection.parameters(limit));
   }
@@ -135,7 +138,7 @@ public final class OutboxAdmin {
     return (ObjectNode) JSON.readTree(row.getString(1));
   }
 
-  /** The body of a message. */
+  /** Returns the body of a message, or an empty string if there is no such message. */
   public String body(UUID id) {
     return String.join(
         "",
@@ -156,13 +159,16 @@ public final class OutboxAdmin {
     return database.update(DROP, selection.parameters());
   }
 
-  /** Fails expired messages, and deletes finished ones after 30 days; at most 10,000 of each. */
+  /**
+   * Marks expired messages as failed, and deletes finished messages after 30 days. One call handles
+   * at most 10,000 of each.
+   */
   public void clean() {
     database.update(EXPIRE);
     database.update(PURGE);
   }
 
-  /** The destinations that have open messages. */
+  /** Returns the backlog of each destination that has messages neither sent nor dropped. */
   public List<Backlog> backlogs() {
     return database.query(
         BACKLOG,

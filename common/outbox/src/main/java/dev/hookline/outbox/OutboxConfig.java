@@ -9,19 +9,18 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The PostgreSQL database with the outbox.
+ * How to connect to the PostgreSQL database with the outbox.
  *
- * @param url may have parameters of the JDBC driver, such as {@code ?sslmode=verify-full}; empty:
+ * @param url may have parameters of the JDBC driver, such as {@code ?sslmode=verify-full}; empty if
  *     there is no outbox
  * @param user must be allowed to create tables
- * @param password that user's password
  */
 public record OutboxConfig(
     @Setting(example = "postgresql://postgres:5432/hookline") Optional<URI> url,
     @Setting("hookline") String user,
     Optional<Secret> password) {
 
-  /** No outbox. */
+  /** The settings of an installation without an outbox. */
   public static final OutboxConfig NONE = at("");
 
   /** Validates the URL. */
@@ -36,7 +35,7 @@ public record OutboxConfig(
     }
   }
 
-  /** A database that needs no password. */
+  /** Returns the settings for a database that needs no password. */
   public static OutboxConfig at(String url) {
     return Settings.of(OutboxConfig.class, Map.of("url", url));
   }

@@ -19,8 +19,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Connections to PostgreSQL. Each statement is a transaction, and a failure is an {@link
- * OutboxException}. Thread-safe.
+ * A connection pool for the outbox's PostgreSQL database. Each statement runs in its own
+ * transaction, and a failure throws an {@link OutboxException}. Thread-safe.
  */
 public final class OutboxDatabase implements AutoCloseable {
   private static final int MAX_CONNECTIONS = 8;
@@ -50,7 +50,7 @@ public final class OutboxDatabase implements AutoCloseable {
 
   /** Reads one row of a result. */
   public interface RowReader<T> {
-    /** The value of the current row. */
+    /** Converts the row at which the result set stands. */
     T read(ResultSet row) throws SQLException, IOException;
   }
 
@@ -84,7 +84,7 @@ public final class OutboxDatabase implements AutoCloseable {
     settings.setConnectionInitSql(SESSION_SETTINGS.formatted(STATEMENT_TIMEOUT.toMillis()));
     settings.addDataSourceProperty(
         "socketTimeout", Long.toString(STATEMENT_TIMEOUT.toSeconds() + 5));
-    // The details of an error quote the row, with its payload.
+    // Omits the details of server errors, because they quote the row with its payload.
     settings.addDataSourceProperty("logServerErrorDetail", "false");
     pool = new HikariDataSource(settings);
   }
@@ -134,7 +134,7 @@ public final class OutboxDatabase implements AutoCloseable {
     return query("SELECT now()", row -> row.getTimestamp(1).toInstant()).get(0);
   }
 
-  /** One field of all rows, as a parameter for {@code unnest}. */
+  /** Collects one field of all rows into an array, as a parameter for {@code unnest}. */
   static <T> String[] column(List<T> rows, Function<T, @Nullable Object> field) {
     return rows.stream()
         .map(row -> Objects.toString(field.apply(row), null))

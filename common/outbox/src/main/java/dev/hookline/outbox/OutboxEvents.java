@@ -3,13 +3,16 @@ package dev.hookline.outbox;
 /** Tells whether the outbox has accepted events, which Kafka may not have yet. */
 public final class OutboxEvents {
 
-  /** Includes failed events, which an operator may send later. */
+  /** Selects any unsent event. Failed events count too, because an operator may retry them. */
   private static final String ANY =
       "SELECT FROM outbox WHERE destination = ? AND state NOT IN ('sent', 'dropped') LIMIT 1";
 
   private OutboxEvents() {}
 
-  /** Returns false if there is no outbox or it has no event, and true if it cannot be read. */
+  /**
+   * Returns true if the outbox holds an unsent event, or if it cannot be read. Returns false if no
+   * outbox is configured.
+   */
   public static boolean mayExist(OutboxConfig config) {
     if (config.url().isEmpty()) {
       return false;

@@ -1,8 +1,8 @@
 package dev.hookline.outbox;
 
 /**
- * PostgreSQL is down, too slow, or rejected a statement. The statement may still have been
- * committed.
+ * Thrown if PostgreSQL is down, too slow, or rejected a statement. The statement may still have
+ * been committed.
  */
 public final class OutboxException extends RuntimeException {
   private static final long serialVersionUID = 1L;

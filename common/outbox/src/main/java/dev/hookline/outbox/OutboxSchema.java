@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * The versions of the schema. They are the resources {@code outbox/V001.sql}, {@code V002.sql} and
- * so on, without gaps.
+ * The migrations of the outbox's schema. They are the resources {@code outbox/V001.sql}, {@code
+ * V002.sql} and so on, without gaps.
  *
  * @param scripts the SQL of each version, from version 1
  */
@@ -34,7 +34,7 @@ record OutboxSchema(List<String> scripts) {
       END IF;
       END $$""";
 
-  /** Reads the versions of this release. */
+  /** Reads the migrations of this release. */
   static OutboxSchema ofThisRelease() {
     List<String> scripts = new ArrayList<>();
     while (true) {
@@ -51,7 +51,8 @@ record OutboxSchema(List<String> scripts) {
   }
 
   /**
-   * Applies the missing versions in one transaction. Other processes wait for its lock.
+   * Applies the missing migrations in one transaction, under an advisory lock for which other
+   * processes wait.
    *
    * @param connection in auto-commit mode; close it after a failure, which rolls back
    * @throws SQLException if a script fails, an applied one was changed, or the database is newer
@@ -73,7 +74,7 @@ record OutboxSchema(List<String> scripts) {
     connection.setAutoCommit(true);
   }
 
-  /** Returns the database's version. */
+  /** Checks the applied migrations against this release, and returns the database's version. */
   private int validateApplied(Statement statement) throws SQLException {
     int version = 0;
     try (ResultSet row =

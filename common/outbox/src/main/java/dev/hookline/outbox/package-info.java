@@ -1,6 +1,4 @@
-/**
- * The table in PostgreSQL, defined in {@code outbox/V*.sql}. The gateway uses only this package.
- */
+/** The outbox: a PostgreSQL table of messages to send, defined in {@code outbox/V*.sql}. */
 @NullMarked
 package dev.hookline.outbox;
 

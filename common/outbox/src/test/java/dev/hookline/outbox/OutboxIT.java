@@ -53,7 +53,7 @@ class OutboxIT {
         .containsPattern("Uid:\\s+[1-9]");
   }
 
-  /** The value is from {@code printf 1,2:ä,1:b | sha256sum}. */
+  /** The expected value is from {@code printf 1,2:ä,1:b | sha256sum}. */
   @Test
   void anIdIsAHashOfItsFieldsWithTheirLengths() {
     assertThat(MessageIds.of("ä", "b").toString().replace("-", ""))
@@ -137,8 +137,8 @@ class OutboxIT {
   }
 
   /**
-   * A request for leases that has waited in a frozen PostgreSQL runs before the outcome is
-   * recorded.
+   * If PostgreSQL was frozen, a waiting lease request can run before the outcome of the earlier
+   * lease is recorded.
    */
   @Test
   void aLateResponseCountsUntilAnotherOutcomeIsRecorded() {

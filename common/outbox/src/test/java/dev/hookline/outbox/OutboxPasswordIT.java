@@ -12,7 +12,7 @@ import java.sql.SQLException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The PostgreSQL of the local stack takes its password at every start. */
+/** Tests that the local stack's PostgreSQL applies the configured password at every start. */
 class OutboxPasswordIT {
   @TempDir Path home;
 

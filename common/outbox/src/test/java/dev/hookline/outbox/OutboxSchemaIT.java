@@ -22,7 +22,7 @@ class OutboxSchemaIT {
 
   @AutoClose private final TestOutbox table = new TestOutbox(STACK.postgres());
 
-  /** Other tests share the server. */
+  /** Undoes the test's migration, because other tests share the server. */
   @AfterEach
   void downgrade() {
     table.database.update(

@@ -19,7 +19,10 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.awaitility.core.ThrowingRunnable;
 
-/** An empty outbox in the shared PostgreSQL. Tests move its times instead of waiting. */
+/**
+ * An empty outbox in the shared PostgreSQL. Tests change the due times of its messages instead of
+ * waiting.
+ */
 public final class TestOutbox implements AutoCloseable {
   public final OutboxDatabase database;
   public final Outbox outbox;
@@ -43,7 +46,10 @@ public final class TestOutbox implements AutoCloseable {
         .untilAsserted(assertion);
   }
 
-  /** The name is its text and body. The first letter is its key, and a name with a dot resolves. */
+  /**
+   * Creates a message whose text and body are {@code name}. The name's first letter is the order
+   * key, and a name with a dot makes it a resolving message.
+   */
   public static Message message(String destination, String name) {
     return new Message(
         MessageIds.of(name),
@@ -77,7 +83,7 @@ public final class TestOutbox implements AutoCloseable {
     return outbox.insert(Stream.of(names).map(name -> message(destination, name)).toList());
   }
 
-  /** Columns of each row, separated by spaces, in the order of insertion. */
+  /** Returns the given columns of each row, separated by spaces, in the order of insertion. */
   public List<String> rows(String columns) {
     return database.query(
         "SELECT concat_ws(' ', " + columns + ") FROM outbox ORDER BY seq", row -> row.getString(1));

@@ -8,7 +8,7 @@ final class CharacterSet {
 
   private final boolean[] members = new boolean[128];
 
-  /** Takes the set as a regular expression for one character, such as {@code [a-z]}. */
+  /** Creates a set from a regular expression that matches one character, such as {@code [a-z]}. */
   CharacterSet(String regex) {
     for (char c = 0; c < members.length; c++) {
       members[c] = String.valueOf(c).matches(regex);
@@ -16,7 +16,8 @@ final class CharacterSet {
   }
 
   /**
-   * Returns whether a text has only these characters, and a length in the range; false for null.
+   * Returns whether a text consists of these characters and has a length within the inclusive
+   * bounds; false for null.
    */
   boolean matches(String text, int minLength, int maxLength) {
     if (text == null || text.length() < minLength || text.length() > maxLength) {

@@ -4,7 +4,7 @@ import java.util.function.Function;
 
 /** The result of decoding a record. Invalid input is a result, not an exception. */
 public sealed interface DecodeResult {
-  /** Calls the function for this case and returns its result. */
+  /** Calls the function that matches this result's type, and returns its value. */
   <T> T match(Function<Decoded, T> decoded, Function<Rejected, T> rejected);
 
   /** A valid record. */
@@ -25,7 +25,6 @@ public sealed interface DecodeResult {
     /** The maximum length of the detail, in characters. */
     public static final int MAX_DETAIL_LENGTH = 1_000;
 
-    /** Truncates the detail. */
     public Rejected {
       if (detail.length() > MAX_DETAIL_LENGTH) {
         detail = detail.substring(0, MAX_DETAIL_LENGTH - 1) + "…";

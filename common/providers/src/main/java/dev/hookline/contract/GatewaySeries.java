@@ -3,7 +3,10 @@ package dev.hookline.contract;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** The gateway's metrics that the status reads. A test of the gateway checks that it has each. */
+/**
+ * The gateway's Prometheus metrics from which the pipeline's status is computed. A test of the
+ * gateway checks that it exports all of them.
+ */
 public enum GatewaySeries {
   ACCEPTED("responses_seconds_count", "outcome=\"accepted\""),
   DUPLICATES("responses_seconds_count", "outcome=\"duplicate\""),
@@ -28,7 +31,10 @@ public enum GatewaySeries {
     this.label = label;
   }
 
-  /** Adds up the samples in Prometheus's text format. Returns empty if none has a number. */
+  /**
+   * Returns the sum of this metric's samples in a Prometheus text response, or empty if there is no
+   * numeric sample.
+   */
   public Optional<Double> sumIn(String text) {
     return SAMPLE
         .matcher(text)

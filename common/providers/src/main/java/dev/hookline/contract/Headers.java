@@ -3,7 +3,7 @@ package dev.hookline.contract;
 /** The names of a record's Kafka headers. Values are UTF-8 text. */
 public final class Headers {
 
-  /** Version of this contract, decimal. */
+  /** The version of the wire format, as a decimal number. */
   public static final String SCHEMA_VERSION = "hookline-schema";
 
   /** Organisation, as configured in the gateway. */

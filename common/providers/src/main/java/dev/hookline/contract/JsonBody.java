@@ -138,9 +138,10 @@ public final class JsonBody {
   }
 
   /**
-   * Decodes the escapes and plus signs in a part of a form. The end is exclusive.
+   * Decodes the percent escapes and plus signs in a range of a URL-encoded form. The end is
+   * exclusive.
    *
-   * @throws MalformedBodyException if two hex digits do not follow a percent sign
+   * @throws MalformedBodyException if a percent sign is not followed by two hex digits
    */
   public static byte[] percentDecode(byte[] body, int start, int end)
       throws MalformedBodyException {

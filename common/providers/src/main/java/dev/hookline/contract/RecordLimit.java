@@ -13,12 +13,12 @@ import java.util.Map;
  */
 public record RecordLimit(Size max) {
   /**
-   * The setting's minimum, which is larger than the producers' batch size and than the events of
-   * the git import.
+   * The minimum of {@code kafka.maxRecordSize}. It is larger than the producers' batch size and
+   * than any event of the git import.
    */
   public static final String MIN = "900KiB";
 
-  /** The setting's maximum and default. */
+  /** The maximum and default of {@code kafka.maxRecordSize}. */
   public static final String MAX = (Topics.MAX_RECORD_BYTES >> 20) + "MiB";
 
   /** The default limit, which is large enough for the largest body that the gateway accepts. */
@@ -27,12 +27,12 @@ public record RecordLimit(Size max) {
   /** The space for the batch header, the record's own fields, and the compression frame. */
   private static final int BATCH_OVERHEAD_BYTES = 128;
 
-  /** Kafka writes two lengths of up to 5 bytes for each header. */
+  /** The overhead of each record header, for which Kafka writes two lengths of up to 5 bytes. */
   private static final int HEADER_OVERHEAD_BYTES = 10;
 
   /**
-   * A body up to this size always fits, because the smallest limit leaves more room above it than a
-   * record's key and headers can take.
+   * The body size up to which a record always fits, because even the smallest limit leaves enough
+   * room for the key and the headers.
    */
   private static final int ALWAYS_FITS_BYTES = 512 * 1024;
 

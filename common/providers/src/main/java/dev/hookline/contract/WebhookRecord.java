@@ -66,7 +66,10 @@ public record WebhookRecord(
     }
   }
 
-  /** Creates a record without the values that only a custom source has. */
+  /**
+   * Creates a record with defaults for the event time, {@code retriesDiffer} and the batch
+   * position, which only custom sources set.
+   */
   public WebhookRecord(
       EventIdentity identity,
       String hookId,

@@ -8,14 +8,15 @@ package dev.hookline.provider;
  * @param login the display name, which can change; may be empty
  */
 public record Actor(String id, String login, ActorKind kind) {
-  /** The event names no account. */
+  /** The actor of an event that names no account. */
   public static final Actor NONE = new Actor("", "", ActorKind.NONE);
 
   /** A deleted user without id and name. */
   public static final Actor GHOST = new Actor("", "", ActorKind.GHOST);
 
   /**
-   * Returns whether this is a human with an id. Only such an actor has rows in the hourly metrics.
+   * Returns whether the actor is a human with an id. Only such actors have rows in the hourly
+   * metrics.
    */
   public boolean isPerson() {
     return kind == ActorKind.HUMAN && !id.isEmpty();

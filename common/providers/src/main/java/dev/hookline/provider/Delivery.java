@@ -9,7 +9,7 @@ import java.time.Instant;
  * @param source the provider's name in the URL
  * @param body the bytes as received; must not be modified
  * @param receivedAt when its headers arrived, in whole milliseconds
- * @param urlEventType the event type that the URL names; empty for a webhook's URL
+ * @param urlEventType the event type that the URL names; empty for URLs under {@code /webhooks}
  */
 public record Delivery(
     String org,
@@ -24,7 +24,7 @@ public record Delivery(
     this(org, source, headers, body, receivedAt, "");
   }
 
-  /** Returns a copy with a decoded body, or with one element of a batch. */
+  /** Returns a copy with a different body, such as the decoded body or one element of a batch. */
   public Delivery withBody(byte[] newBody) {
     return new Delivery(org, source, headers, newBody, receivedAt, urlEventType);
   }

@@ -9,7 +9,6 @@ import java.util.List;
  * @param paths the fields that may hold the id, in order of preference
  */
 public record EntityRule(String eventType, String kind, List<String> paths) {
-  /** Creates a rule. */
   public static EntityRule entity(String eventType, String kind, String... paths) {
     return new EntityRule(eventType, kind, List.of(paths));
   }

@@ -35,8 +35,8 @@ public record EventKey(String name, long second) {
   }
 
   /**
-   * Returns the value for the {@code import_keys} column: a hash of the name plus the second. The
-   * same action one second later therefore has the next number.
+   * Returns the value for the {@code import_keys} column, which is a hash of the name plus {@link
+   * #second}. The keys of the same action in consecutive seconds are therefore consecutive numbers.
    */
   public long number() {
     return HexFormat.fromHexDigitsToLong(digest(name)) + second;

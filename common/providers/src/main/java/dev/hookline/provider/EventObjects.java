@@ -48,8 +48,9 @@ final class EventObjects {
   }
 
   /**
-   * Returns the event's repository. Only payloads in GitHub's format say whether it is archived.
-   * The events that archive or delete it have no event time, so another time orders their versions.
+   * Returns the event's repository. Only payloads in GitHub's format say whether a repository is
+   * archived. Events that archive, unarchive or delete it have no event time, so their version
+   * comes from {@code repository.updated_at} or the time of receipt.
    */
   private static Repository repository(ParsedEvent event, Origin ofEvent, String defaultBranch) {
     String change = event.type().equals("repository") ? event.action() : "";
@@ -67,9 +68,10 @@ final class EventObjects {
   }
 
   /**
-   * Handles times that are too far after the event's receipt, as from a wrong clock. An optional
-   * time becomes null. A required time drops its object, unless the time of receipt {@linkplain
-   * #isReplaceable may replace it}. A due date may be in the future.
+   * Returns the object without timestamps that lie too far after the event's receipt, as they do if
+   * the sender's clock is wrong. An optional timestamp becomes null. If a required timestamp is
+   * affected, the result is empty, unless the time of receipt {@linkplain #isReplaceable may
+   * replace it}. Due dates are exempt.
    */
   private static Optional<ModelObject> withoutFutureTimes(ModelObject object, Instant receivedAt) {
     Map<Column, @Nullable Object> replacements = new HashMap<>();
@@ -79,7 +81,8 @@ final class EventObjects {
           if (value instanceof Instant time
               && EventTimeSource.isFuture(time, receivedAt)
               && !column.name().equals("due_at")) {
-            // A merged pull request counts as a change only if merged_at is set.
+            // merged_at must not become null, because a merged pull request counts as a change only
+            // if it is set.
             boolean isOptional = column.nullable() && !column.name().equals("merged_at");
             replacements.put(column, isOptional ? null : receivedAt);
           }
@@ -93,9 +96,9 @@ final class EventObjects {
   }
 
   /**
-   * Returns whether an object is kept although this column is in the future. Commits and pushes are
-   * kept, because the commit graph needs them. GitHub copies a release's created_at from its
-   * commit, so the same wrong clock must not drop the release.
+   * Returns whether a future timestamp in this column may be replaced, so that the object is kept.
+   * Commits and pushes are always kept, because the commit graph needs them. So is a release with a
+   * future {@code created_at}, because GitHub copies that value from the release's commit.
    */
   private static boolean isReplaceable(ModelObject object, Column column) {
     return column.nullable()

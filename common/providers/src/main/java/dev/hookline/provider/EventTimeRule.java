@@ -10,10 +10,9 @@ import java.util.List;
  * @param paths the fields, in order of preference; empty if the payload has no time
  */
 public record EventTimeRule(String eventType, String when, List<String> paths) {
-  /** Matches every type or action that has no rule of its own. */
+  /** The wildcard that matches every event type or action without a rule of its own. */
   public static final String ANY = "any";
 
-  /** Creates a rule. */
   public static EventTimeRule rule(String eventType, String when, String... paths) {
     return new EventTimeRule(eventType, when, List.of(paths));
   }

@@ -12,7 +12,9 @@ public enum EventTimeSource {
   /** The payload's time is more than a day after the receipt. The event counts for no metric. */
   FUTURE("future");
 
-  /** A payload time that is further than this after the receipt counts as {@link #FUTURE}. */
+  /**
+   * How far a payload's time may lie after the time of receipt before it counts as {@link #FUTURE}.
+   */
   public static final Duration MAX_CLOCK_SKEW = Duration.ofDays(1);
 
   private final String wireName;
@@ -21,7 +23,7 @@ public enum EventTimeSource {
     this.wireName = wireName;
   }
 
-  /** Returns whether a time is too far after the receipt to have happened. */
+  /** Returns whether a time lies more than {@link #MAX_CLOCK_SKEW} after the time of receipt. */
   public static boolean isFuture(Instant time, Instant receivedAt) {
     return time.isAfter(receivedAt.plus(MAX_CLOCK_SKEW));
   }

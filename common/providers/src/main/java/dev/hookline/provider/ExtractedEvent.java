@@ -13,7 +13,7 @@ import java.util.Optional;
  */
 public record ExtractedEvent(Subject subject, Optional<Instant> time, Credit credit) {
 
-  /** Returns an event that has a time, but no subject and no counts. */
+  /** Creates a result that has only a time, without a subject or metric counts. */
   public static ExtractedEvent at(Optional<Instant> time) {
     return new ExtractedEvent(new Subject("", 0, "", Actor.NONE, ""), time, Credit.NOTHING);
   }

@@ -6,7 +6,7 @@ import java.util.List;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
-/** HMAC (RFC 2104). Most providers sign with SHA-256. */
+/** Computes and verifies HMAC signatures (RFC 2104), by default with SHA-256. */
 public final class Hmac {
 
   private static final String ALGORITHM = "HmacSHA256";

@@ -5,9 +5,9 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * Decides whether an event is too late for its hourly window. An event is late if it was received
- * at or after the end of its hour plus the allowed lateness. No watermark is involved, so a replay
- * gives the same result.
+ * Decides whether an event arrived too late to be counted in its hourly window. An event is late if
+ * it was received at or after the end of its hour plus the allowed lateness. No watermark is
+ * involved, so a replay gives the same result.
  *
  * @param allowedLateness how long a window accepts events after its end; positive
  */

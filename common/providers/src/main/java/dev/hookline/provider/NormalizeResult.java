@@ -5,10 +5,10 @@ import java.util.function.Function;
 
 /** The result of normalizing a record. Invalid input is a result, not an exception. */
 public sealed interface NormalizeResult {
-  /** Calls the function for this case and returns its result. */
+  /** Calls the function that matches this result's type, and returns its value. */
   <T> T match(Function<Normalized, T> normalized, Function<Unreadable, T> unreadable);
 
-  /** A normalized event. Its type may be unknown. */
+  /** A successfully normalized event, even if its event type is unknown to the provider. */
   record Normalized(NormalizedEvent event) implements NormalizeResult {
     @Override
     public <T> T match(Function<Normalized, T> normalized, Function<Unreadable, T> unreadable) {

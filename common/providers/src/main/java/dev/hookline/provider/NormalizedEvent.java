@@ -84,7 +84,7 @@ public record NormalizedEvent(
    * @param contributions the amount to add to each metric; ordered as {@link Metric}, unmodifiable
    */
   public record Credit(String personId, String personLogin, Map<Metric, Long> contributions) {
-    /** A credit without any counts. */
+    /** The credit of an event that counts for no metric. */
     public static final Credit NOTHING = new Credit("", "", Map.of());
 
     /** Copies the map into a fixed order, so that the row always encodes to the same bytes. */
@@ -94,7 +94,10 @@ public record NormalizedEvent(
       contributions = Collections.unmodifiableMap(ordered);
     }
 
-    /** Credits an account. The counts of a bot or a deleted user go only into the totals. */
+    /**
+     * Attributes metric counts to an account. The counts of a bot or a deleted user go only into
+     * the totals.
+     */
     public static Credit to(Actor actor, Map<Metric, Long> contributions) {
       return actor.isPerson()
           ? new Credit(actor.id(), actor.login(), contributions)

@@ -10,15 +10,18 @@ import dev.hookline.provider.json.Fields;
 import java.time.Instant;
 
 /**
- * The input of {@link Provider#objects}. Versions use only values that {@code normalized_events}
- * stores, so a rebuild computes the same versions. Objects must not depend on {@code time.late()},
- * which depends on a setting of the job.
+ * An event with its parsed fields, from which {@link Provider#objects} builds the rows of the
+ * object tables. Its methods create each row's {@link Origin}, whose version decides which of
+ * several states of an object ClickHouse keeps.
+ *
+ * <p>Versions use only values that {@code normalized_events} stores, so a rebuild computes the same
+ * versions. Objects must not depend on {@code time.late()}, because that flag depends on a setting
+ * of the job.
  *
  * @param fields the values of the {@link Provider#requiredFields}
  */
 public record ParsedEvent(
     EventIdentity identity, Receipt receipt, Subject subject, EventTime time, Fields fields) {
-  /** Returns the event type. */
   public String type() {
     return receipt.eventType();
   }
@@ -34,23 +37,29 @@ public record ParsedEvent(
   }
 
   /**
-   * Returns an origin whose version makes the latest state of an object win.
+   * Returns an origin for a row that replaces the object's states with an earlier {@code
+   * changedAt}.
    *
    * @param changedAt a time from the payload. The time of receipt differs between duplicates, so
    *     use it only if nothing else orders the states
-   * @param rank 0 to 3, such as a {@link StateRank}; decides between states with the same time
+   * @param rank 0 to 3, such as a {@link StateRank}; of two states with the same time, the higher
+   *     rank wins
    */
   public Origin latest(Instant changedAt, int rank) {
     return latestOrProvisional(changedAt, rank, hash());
   }
 
-  /** Like {@link #latest(Instant, int)}, with a sequence number that decides after the rank. */
+  /**
+   * Like {@link #latest(Instant, int)}, but if time and rank are equal, the higher sequence number
+   * wins.
+   */
   public Origin latest(Instant changedAt, int rank, long sequence) {
     return latestOrProvisional(changedAt, rank, Versions.withSequence(sequence, hash()));
   }
 
   /**
-   * Returns an origin whose version makes the earliest state win, even over every {@link #latest}.
+   * Returns an origin for a row that later states must not replace. The row with the earliest time
+   * wins, and it also wins over every row created with {@link #latest}.
    *
    * @param at may be the time of receipt
    */
@@ -58,12 +67,18 @@ public record ParsedEvent(
     return origin(Versions.earliest(at, hash()));
   }
 
-  /** Returns an origin whose version loses to every {@link #latest}, and to a later time. */
+  /**
+   * Returns an origin for a placeholder row, which is replaced by any row created with {@link
+   * #latest} and by a placeholder with a later time.
+   */
   public Origin provisional(Instant at) {
     return origin(Versions.provisional(at, hash()));
   }
 
-  /** A state that is dated in the future must not hide the real states that follow it. */
+  /**
+   * Returns an origin as described for {@link #latest}, or a {@link #provisional} origin if the
+   * time is in the future, so that a wrongly dated state does not hide the real states that follow.
+   */
   private Origin latestOrProvisional(Instant changedAt, int rank, long hash) {
     return EventTimeSource.isFuture(changedAt, receipt.receivedAt())
         ? provisional(changedAt)

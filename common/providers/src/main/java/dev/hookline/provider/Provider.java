@@ -26,7 +26,7 @@ public interface Provider {
    */
   String name();
 
-  /** Returns the path of the gateway's URL for an event. */
+  /** Returns the URL path at which the gateway receives an organisation's events of this type. */
   default String path(String org, String eventType) {
     return "/webhooks/" + name() + "/" + org;
   }
@@ -91,15 +91,15 @@ public interface Provider {
 
   /**
    * Predicts the event id that {@link #identify} will give to an outgoing JSON webhook. The default
-   * suits {@link Identification#byContent}.
+   * is right for providers that use {@link Identification#byContent}.
    */
   default String eventId(OutgoingWebhook webhook) {
     return Identification.contentId(webhook.deliveryId(), webhook.eventType(), webhook.body());
   }
 
   /**
-   * Returns the dotted path of the field that holds the event type; empty if a header or the URL
-   * holds it.
+   * Returns the dotted path of the body field that holds the event type, or empty if the type is in
+   * a header or the URL.
    */
   default Optional<String> eventTypeField() {
     return Optional.empty();
@@ -112,8 +112,9 @@ public interface Provider {
   PathTree requiredFields(String eventType);
 
   /**
-   * Returns the path of the main object of an event type that counts for a metric. The event is
-   * rejected if that path holds a value other than an object or null.
+   * Returns the path of the payload's main JSON object, such as {@code pull_request}, for event
+   * types that count for a metric. The event is rejected if that path holds a value other than an
+   * object or null.
    *
    * @return a path from {@link #requiredFields}; empty for other event types
    */
@@ -147,8 +148,9 @@ public interface Provider {
   }
 
   /**
-   * Returns the keys by which an import recognises an event. The event's own key comes first, then
-   * the keys of the other events that it covers.
+   * Returns the keys by which an import recognises that this event is already stored. The event's
+   * own key comes first, followed by the keys of other events whose data this event includes, such
+   * as one key for each commit of a push.
    *
    * @return empty if the type is not imported, or the payload lacks a part of the key
    */

@@ -17,7 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** The registry of providers. To add a provider, add one line here. */
+/** The registry of providers. To add a provider, add it to the list in this class. */
 public final class Providers {
 
   private static final Map<String, Provider> ALL =
@@ -40,7 +40,7 @@ public final class Providers {
     return ALL;
   }
 
-  /** Finds a provider, or a custom source with a shipped description, by its exact name. */
+  /** Finds a built-in provider, or a custom source that Hookline ships, by its exact name. */
   public static Optional<Provider> find(String name) {
     return CustomSources.isCustom(name)
         ? Optional.ofNullable(CustomSources.shipped().get(name))

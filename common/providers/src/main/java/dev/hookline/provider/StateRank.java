@@ -14,7 +14,10 @@ public final class StateRank {
 
   private StateRank() {}
 
-  /** Returns the rank of a state that is not final. */
+  /**
+   * Returns {@link #CLOSED}, {@link #CREATED} or {@link #UPDATED} for a state that can still
+   * change.
+   */
   public static int of(boolean justCreated, boolean closed) {
     if (closed) {
       return CLOSED;

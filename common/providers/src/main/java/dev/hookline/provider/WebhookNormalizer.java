@@ -32,7 +32,6 @@ public final class WebhookNormalizer implements Normalizer {
 
   private final Lateness lateness;
 
-  /** Creates a normalizer that flags late events. */
   public WebhookNormalizer(Lateness lateness) {
     this.lateness = lateness;
   }

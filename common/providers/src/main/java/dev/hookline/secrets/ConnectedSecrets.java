@@ -12,13 +12,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Adds what {@code hookline connect} has stored to the organisations of the gateway's file. */
+/**
+ * Merges the secrets and source descriptions that {@code hookline connect} has stored into the
+ * organisations from the gateway's settings file.
+ */
 public final class ConnectedSecrets {
 
-  /** The name of a secret that replaces a public one. */
+  /** The name of the private secret that replaces the demo's public secrets. */
   public static final String DEMO_NAME = "private-demo";
 
-  /** The section of a connection that describes its custom source. */
+  /** The section of a stored connection that holds its {@link SourceDescription}. */
   public static final String DESCRIPTION = "description";
 
   private ConnectedSecrets() {}
@@ -29,11 +32,15 @@ public final class ConnectedSecrets {
     return "connect-" + webhook.revision() + "-" + (position < 0 ? "previous" : position + 1);
   }
 
-  /** Returns the organisations with the store's connections, whose secrets come first. */
+  /**
+   * Returns a copy of the organisations with the stored connections added. A connection's secrets
+   * are listed before those from the settings file.
+   */
   public static Map<String, OrganisationConfig> addTo(
       Map<String, OrganisationConfig> organisations, ConnectionStore store) {
     Map<String, OrganisationConfig> connected = new HashMap<>(organisations);
-    // Listed first: the demo's secret is written before any connection.
+    // List the connections before reading the demo's replacement secret. That secret is written
+    // before any connection, so whenever a connection is seen, the secret is seen too.
     List<ConnectionStore.Key> keys = store.keys();
     store
         .demoSecret()
@@ -70,7 +77,7 @@ public final class ConnectedSecrets {
     return new WebhookSecret(secret, Optional.of(nameOf(webhook, secret)), until);
   }
 
-  /** A secret that is listed twice keeps its first name and its earliest expiry. */
+  /** Merges secrets that have the same value, keeping the first name and the earliest expiry. */
   private static List<WebhookSecret> withoutDuplicates(List<WebhookSecret> secrets) {
     Map<String, WebhookSecret> byValue = new LinkedHashMap<>();
     for (WebhookSecret secret : secrets) {
@@ -85,7 +92,10 @@ public final class ConnectedSecrets {
     return new WebhookSecret(first.value(), first.name(), until);
   }
 
-  /** A connected gateway may have a public address. The demo keeps working, with another secret. */
+  /**
+   * Replaces the demo's public secrets with a private one, because a gateway with a real connection
+   * may be reachable from the internet. The demo keeps working with the replacement.
+   */
   private static OrganisationConfig withoutPublicSecrets(
       OrganisationConfig org, Secret replacement) {
     WebhookSecret privateSecret =

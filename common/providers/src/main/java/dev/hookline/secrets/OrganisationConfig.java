@@ -17,28 +17,30 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * An organisation in the gateway's settings. Its webhooks are accepted.
+ * The settings of an organisation whose webhooks the gateway accepts.
  *
  * @param secrets by source; a delivery may be signed with any secret of its source
- * @param sources the descriptions of custom sources, by name; one {@linkplain CustomSources#resolve
- *     replaces or extends} a shipped description
- * @param rateLimit empty: no limit
+ * @param sources the descriptions of custom sources, by name; each {@linkplain
+ *     CustomSources#resolve replaces or extends} a shipped description
+ * @param rateLimit empty if there is no limit
  */
 public record OrganisationConfig(
     @Setting(min = "1") Map<String, List<WebhookSecret>> secrets,
     Map<String, SourceDescription> sources,
     Optional<RateLimit> rateLimit) {
 
-  /** PagerDuty generates a secret for each subscription. */
+  /**
+   * The maximum number of secrets for one source. It is high because PagerDuty generates a secret
+   * for each webhook subscription.
+   */
   private static final int MAX_SECRETS = 250;
 
-  /** Validates the sources and their secrets. */
   public OrganisationConfig {
     sources.forEach(OrganisationConfig::validateSource);
     secrets.forEach((source, list) -> validate(source, provider(sources, source), list));
   }
 
-  /** Creates an organisation that describes no source. */
+  /** Creates an organisation without descriptions of custom sources. */
   public OrganisationConfig(
       Map<String, List<WebhookSecret>> secrets, Optional<RateLimit> rateLimit) {
     this(secrets, Map.of(), rateLimit);
@@ -49,7 +51,10 @@ public record OrganisationConfig(
     return new OrganisationConfig(newSecrets, sources, rateLimit);
   }
 
-  /** Returns the provider of a source, also if it has no secret; empty for an unknown name. */
+  /**
+   * Returns the provider of a source, even if no secret is configured for it; empty for an unknown
+   * name.
+   */
   public Optional<Provider> provider(String source) {
     return provider(sources, source);
   }
@@ -75,7 +80,8 @@ public record OrganisationConfig(
 
   private static void validate(
       String source, Optional<Provider> found, List<WebhookSecret> secrets) {
-    // In {github:secret}, without a space, YAML makes the secret part of the key.
+    // Shorten the key for error messages, because YAML makes the secret part of the key if the
+    // space is missing, as in {github:secret}.
     String setting = "secrets." + source.replaceFirst("(?s)[^\\w-].*", "…");
     Provider provider =
         found.orElseThrow(() -> new SettingException(setting, "is unknown; " + knownSources()));
@@ -95,7 +101,7 @@ public record OrganisationConfig(
     }
   }
 
-  /** Says which sources exist, for the error about an unknown one. */
+  /** Returns the part of an "unknown source" error message that lists the known sources. */
   public static String knownSources() {
     return "known: %s, %s. Describe any other sender under the organisation's 'sources', or with 'hookline connect custom' (docs/connect/custom-sources.md)"
         .formatted(Providers.names(), String.join(", ", CustomSources.shipped().keySet()));

@@ -20,7 +20,10 @@ public final class PublicSecrets {
     return PUBLIC.contains(secret.value().reveal());
   }
 
-  /** Returns whether a secret is public, or has replaced a public one for the demo. */
+  /**
+   * Returns whether a secret belongs to the demo, either as a public secret or as its private
+   * replacement.
+   */
   public static boolean isOfDemo(WebhookSecret secret) {
     return contains(secret) || secret.name().equals(Optional.of(ConnectedSecrets.DEMO_NAME));
   }
@@ -36,7 +39,10 @@ public final class PublicSecrets {
     }
   }
 
-  /** Returns the settings that hold a public secret. They are sorted: a reload compares errors. */
+  /**
+   * Returns the names of the settings that hold a public secret. They are sorted so that the error
+   * message is stable, because a reload of the settings compares error messages.
+   */
   public static List<String> find(Map<String, OrganisationConfig> organisations) {
     List<String> settings = new ArrayList<>();
     for (var organisation : organisations.entrySet()) {

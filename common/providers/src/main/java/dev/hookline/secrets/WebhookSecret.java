@@ -21,7 +21,6 @@ public record WebhookSecret(
 
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9._-]{1,32}");
 
-  /** Validates the name. */
   public WebhookSecret {
     if (name.isPresent() && !NAME.matcher(name.get()).matches()) {
       throw new SettingException("name", "must be 1 to 32 letters, digits, '.', '_' and '-'");

@@ -14,8 +14,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Pins the bytes of version 1. Every release must read them, and must write the same bytes while
- * the version is 1.
+ * Pins the bytes of version 1 of the Kafka record format. Every release must read them, and must
+ * write the same bytes as long as the version is 1.
  */
 class GoldenBytesTest {
 

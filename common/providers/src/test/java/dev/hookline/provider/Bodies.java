@@ -32,7 +32,7 @@ public final class Bodies {
 
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  /** One published example. */
+  /** An example payload with its event type. */
   public record Example(String eventType, JsonNode body) {
     public byte[] bytes() {
       return body.toString().getBytes(UTF_8);

@@ -32,7 +32,7 @@ class EventKeyTest {
         .matches("import:1:issues:labeled:7:[0-9a-f]{16}:1772445600");
   }
 
-  /** Stored rows cannot be computed again once their payloads are gone. */
+  /** The numbers are stored, and cannot be computed again once the payloads have been deleted. */
   @Test
   void theNumberOfAKeyNeverChanges() {
     // The SHA-256 of "abc" is the example of FIPS 180-4.

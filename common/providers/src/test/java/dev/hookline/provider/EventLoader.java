@@ -72,7 +72,7 @@ public final class EventLoader {
     return this;
   }
 
-  /** Returns the length of the rows that wait for {@link #flush}. */
+  /** Returns the total length in characters of the rows that wait for {@link #flush}. */
   public long length() {
     return length;
   }

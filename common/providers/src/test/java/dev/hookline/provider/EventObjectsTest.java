@@ -23,8 +23,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * The parts of objects that no view reads yet, and extreme bodies. The golden histories cover the
- * rest.
+ * Tests the parts of objects that no view reads yet, and extreme bodies. The golden histories cover
+ * the rest.
  */
 class EventObjectsTest {
 

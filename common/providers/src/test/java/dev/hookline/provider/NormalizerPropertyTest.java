@@ -28,7 +28,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
-/** Any mutated body becomes a row or a reject, deterministically. */
+/** Checks that any mutated body deterministically becomes either a row or a reject. */
 class NormalizerPropertyTest {
 
   /** A valid body with its source and event type. */
@@ -132,7 +132,10 @@ class NormalizerPropertyTest {
     return new Seed(seed.source(), seed.eventType(), body);
   }
 
-  /** Walks down at random, mostly into the upper levels, where the selected paths are. */
+  /**
+   * Changes or removes one random value, usually near the top of the tree, where the fields that
+   * providers read are.
+   */
   private static void mutate(JsonNode node, Random random) {
     if (node instanceof ObjectNode object && !object.isEmpty()) {
       List<String> names = new ArrayList<>();

@@ -27,7 +27,7 @@ class ProvidersTest {
 
   private static final Instant NOW = Instant.parse("2026-03-02T12:00:00Z");
 
-  /** Base64 as well, so that every provider can sign with it. */
+  /** A secret that is also valid base64, so that every provider can sign with it. */
   private static final Secret SECRET = new Secret("unconfiguredunconfiguredunconfig");
 
   static Collection<Provider> all() {

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 /** Reads the bodies that the simulated organisation sends as if GitHub and Jira had sent them. */
 class SimulatedWebhooksTest {
 
-  /** GitHub's own bodies of these types have no time either. */
+  /** The event types that have no time in the simulator's bodies, as in GitHub's real ones. */
   private static final Set<String> WITHOUT_TIME = Set.of("membership", "team", "repository");
 
   private final List<Webhook> webhooks = new ArrayList<>();
@@ -166,7 +166,7 @@ class SimulatedWebhooksTest {
     issue.reopen(ada, next());
   }
 
-  /** A minute after the last change. */
+  /** Advances the simulated time by a minute, and returns it. */
   private Instant next() {
     now = now.plusSeconds(60);
     return now;

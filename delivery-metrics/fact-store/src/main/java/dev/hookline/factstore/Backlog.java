@@ -17,10 +17,16 @@ import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
-/** The scopes of one organisation that wait to be computed, at most once each. Thread-safe. */
+/**
+ * The queue of one organisation's scopes that need to be recomputed. A scope is queued at most
+ * once, because further tasks for it are merged into the waiting task. Thread-safe.
+ */
 final class Backlog {
 
-  /** Maximum number of objects in a batch. A scope that costs more is left to a second thread. */
+  /**
+   * Maximum number of objects in a batch. A scope that costs more is a large scope, and is computed
+   * by the thread that calls {@link FactStore#updateLarge}.
+   */
   static final long MAX_BATCH_OBJECTS = 50_000;
 
   static final Duration RETRY_DELAY = Duration.ofSeconds(10);
@@ -28,12 +34,14 @@ final class Backlog {
   private static final int MAX_BATCH_SCOPES = 200;
 
   /**
-   * Why a scope waits.
+   * A request to recompute one scope.
    *
-   * @param since all inserts before this time are in the scope's facts
-   * @param ids its own objects that changed
-   * @param isRerouted whether its incidents and reports, or a name that it looked up, changed
-   * @param isUrgent false if the scope only waits to be compared, such as after a start
+   * @param since the scope's facts already include all inserts before this time
+   * @param ids the ids of the scope's objects that have changed
+   * @param isRerouted whether the scope's input from the router has changed: its incidents, its
+   *     reports, or a name that it looked up
+   * @param isUrgent true if new events are waiting; false if the scope only has to be compared with
+   *     its stored facts, as after a start
    */
   record Task(Scope scope, Instant since, ChangedIds ids, boolean isRerouted, boolean isUrgent) {
     static Task whole(Scope scope, Instant since) {
@@ -44,7 +52,10 @@ final class Backlog {
       return new Task(scope, since, ChangedIds.NONE, /* isRerouted= */ true, /* isUrgent= */ true);
     }
 
-    /** Returns whether it is a daily check. No insert waits for a check. */
+    /**
+     * Returns whether this task is a daily check, which recomputes a cached scope from scratch to
+     * detect stale facts. A check does not hold back the watermark.
+     */
     boolean isCheck() {
       return since.equals(Instant.MAX) && !isUrgent;
     }
@@ -73,7 +84,12 @@ final class Backlog {
   private int maxFailedScopes = 1;
   private boolean prefersUrgent = true;
 
-  /** Takes the cost of a task, as a number of objects to read. */
+  /**
+   * Creates an empty backlog.
+   *
+   * @param cost estimates the cost of a task, as a number of objects to read
+   * @param checkDelay the time from {@link #scheduleCheck} until the check is due
+   */
   Backlog(ToLongFunction<Task> cost, Duration checkDelay, LongSupplier nanoTime) {
     this.checkDelay = checkDelay;
     this.cost = cost;
@@ -85,10 +101,11 @@ final class Backlog {
   }
 
   /**
-   * Adds tasks at once.
+   * Adds several tasks atomically.
    *
-   * @param regroupedScopes those that have passed a repository to each other. They join one batch,
-   *     or else the repository's facts would be missing or doubled for a while.
+   * @param regroupedScopes the scopes between which a repository has moved. They are computed in
+   *     the same batch, because the repository's facts would otherwise be missing or doubled for a
+   *     while.
    */
   synchronized void addAll(List<Task> tasks, Set<Scope> regroupedScopes) {
     tasks.forEach(this::add);
@@ -100,15 +117,23 @@ final class Backlog {
     regrouped.removeIf(condition);
   }
 
-  /** Asks for a check of a scope that was updated in memory, unless a check is planned. */
+  /**
+   * Schedules the daily check of a scope that was updated incrementally, unless a check is already
+   * scheduled.
+   */
   synchronized void scheduleCheck(Scope scope) {
     checkAt.putIfAbsent(scope, nanoTime.getAsLong() + checkDelay.toNanos());
   }
 
   /**
-   * Takes a batch of small scopes. With {@code large}, it takes one large scope or some failed
-   * scopes. Each scope ends with {@link #done}, {@link #retryAlone} or {@link #fail}. Urgent scopes
-   * and the oldest scopes take turns. So do large scopes and the checks that are due.
+   * Removes the next batch from the queue and marks its scopes as running. The caller must report
+   * each scope with {@link #done}, {@link #retryAlone} or {@link #fail}.
+   *
+   * <p>Batches alternate between urgent scopes and those that have waited longest. Large batches
+   * also alternate with daily checks that are due.
+   *
+   * @param large false for a batch of small scopes; true for one large scope, one daily check, or
+   *     some scopes whose last batch failed
    */
   synchronized List<Task> take(boolean large) {
     if (large) {
@@ -149,20 +174,24 @@ final class Backlog {
     notBefore.clear();
   }
 
-  /** Adds a running scope again, because a name that it looked up has changed meanwhile. */
+  /**
+   * Queues a running scope again, because a name that it looked up changed during the computation.
+   */
   synchronized void repeat(Scope scope) {
     add(Task.rerouted(scope, running.get(scope).since()));
   }
 
-  /** Puts a scope back as a large scope. */
+  /** Requeues a running scope as a large scope, so that it gets a batch of its own. */
   synchronized void retryAlone(Scope scope) {
     putBack(scope, Duration.ZERO);
     retried.add(scope);
   }
 
   /**
-   * Puts a scope of a failed batch back for the second thread, where another failure delays no
-   * small scope. The first retry has one scope, and each further one twice as many. That isolates a
+   * Requeues a scope whose batch has failed. The thread for large scopes retries it, so that
+   * another failure does not delay the small scopes.
+   *
+   * <p>The first retry contains one scope, and each further retry twice as many. This isolates a
    * scope that causes the failure, and still catches up quickly after an outage.
    */
   synchronized void fail(Scope scope) {
@@ -171,7 +200,9 @@ final class Backlog {
     maxFailedScopes = 1;
   }
 
-  /** Returns the watermark: the facts include all earlier inserts. */
+  /**
+   * Returns the watermark, which is the time before which all inserts are included in the facts.
+   */
   synchronized Instant currentAt(Instant polledAt) {
     return Stream.concat(waiting.values().stream(), running.values().stream())
         .map(Task::since)

@@ -10,9 +10,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The ids of changed objects, by {@link InputTable#group group}. Immutable.
+ * The ids of changed objects, by {@link InputTable#group table group}. Immutable.
  *
- * @param overflowed the groups with too many ids to list. Any object of these may have changed.
+ * @param overflowed the groups with too many changed ids to list. All objects of these groups must
+ *     be treated as changed.
  */
 record ChangedIds(Map<String, Set<String>> byGroup, Set<String> overflowed) {
 
@@ -22,7 +23,10 @@ record ChangedIds(Map<String, Set<String>> byGroup, Set<String> overflowed) {
       new ChangedIds(
           Map.of(), InputTable.ALL.stream().map(InputTable::group).collect(Collectors.toSet()));
 
-  /** The group overflows unless its ids, each in quotes, easily fit into one bound value. */
+  /**
+   * Returns the changed ids of one group. The group is marked as overflowed if it has more than
+   * {@link #MAX_IDS} ids, or if they would fill half of the maximum size of a query parameter.
+   */
   static ChangedIds of(String group, Set<String> ids) {
     boolean fits =
         ids.size() <= MAX_IDS
@@ -46,7 +50,7 @@ record ChangedIds(Map<String, Set<String>> byGroup, Set<String> overflowed) {
     return new ChangedIds(byGroup, overflowed);
   }
 
-  /** Returns whether all changed ids are known. */
+  /** Returns whether all changed ids are listed, which means that no group has overflowed. */
   boolean isComplete() {
     return overflowed.isEmpty();
   }

@@ -9,7 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Makes and combines SQL conditions. Each condition keeps its bound values. */
+/** Builds and combines SQL conditions while preserving their bound parameters. */
 final class Conditions {
 
   static final Sql ALL = Sql.of("true");
@@ -22,7 +22,10 @@ final class Conditions {
 
   private Conditions() {}
 
-  /** Like {@link String#formatted}. Each part is an {@link Sql}, an identifier or a constant. */
+  /**
+   * Fills a template like {@link String#formatted}, and merges the parameters of the parts. Nothing
+   * is escaped, so each part must be an {@link Sql}, an identifier or a constant.
+   */
   static Sql format(String template, Object... parts) {
     Map<String, String> parameters = new HashMap<>();
     Object[] texts = parts.clone();
@@ -44,7 +47,10 @@ final class Conditions {
     return format(template, queries.toArray());
   }
 
-  /** ClickHouse converts the values to the type of the column, which may be an expression. */
+  /**
+   * Returns the condition {@code column IN values}. The column may be an expression, and ClickHouse
+   * converts the strings to its type.
+   */
   static Sql in(String column, Collection<String> values) {
     String parameter = column.replaceAll("\\W", "") + "_values";
     return Sql.of("%s IN {%s:Array(String)}".formatted(column, parameter)).bind(parameter, values);

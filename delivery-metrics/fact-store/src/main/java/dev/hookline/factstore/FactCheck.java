@@ -2,7 +2,7 @@ package dev.hookline.factstore;
 
 import dev.hookline.audit.AuditCheck;
 
-/** Adds the comparison of all facts to a full audit. */
+/** The part of a full audit that recomputes all facts and compares them with the stored rows. */
 public final class FactCheck implements AuditCheck {
 
   @Override

@@ -19,13 +19,13 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Computes all facts again, and compares them with those that the worker has stored.
+ * Recomputes facts and compares them with those that the worker has stored.
  *
- * <p>While events arrive, a scope may differ only because the worker has not processed it yet. So
- * after a difference, this class waits until the worker has caught up to the time of the
- * comparison. If the worker wrote to the scope meanwhile, the difference proves nothing. A
- * difference is reported only after two such rounds, because an object may also change and change
- * back.
+ * <p>While events arrive, a scope may differ only because the worker has not processed it yet.
+ * After finding a difference, the comparison therefore waits until the worker has caught up. If the
+ * worker rewrote the scope in the meantime, the scope counts as unverified instead of wrong. A
+ * difference is reported only if it persists in a second round, because an object may also change
+ * and then change back.
  */
 final class FactComparison {
 
@@ -36,7 +36,12 @@ final class FactComparison {
   private final Function<Predicate<Scope>, List<Mismatch>> differences;
   private final FactProgress facts;
 
-  /** Compares the scopes that {@code differences} computes, as far as its argument selects them. */
+  /**
+   * Creates a comparison.
+   *
+   * @param differences recomputes the scopes that the given predicate selects, and returns their
+   *     mismatches
+   */
   FactComparison(
       AuditCheck.Request request, Function<Predicate<Scope>, List<Mismatch>> differences) {
     this.request = request;
@@ -44,12 +49,14 @@ final class FactComparison {
     this.facts = new FactProgress(request.clickHouse());
   }
 
-  /** Returns the result of a comparison that has left this many scopes unchecked. */
+  /**
+   * Returns a result without differences, in which the given number of scopes were not verified.
+   */
   static Result unverified(long scopes) {
     return result(0, scopes, List.of(), Optional.empty());
   }
 
-  /** Waits until the facts include the objects that the request covers, and compares. */
+  /** Waits until the facts include the objects that the audit covers, and then compares them. */
   Result run() throws InterruptedException {
     Optional<Result> behind = await(request.writtenAt());
     if (behind.isPresent()) {
@@ -114,7 +121,10 @@ final class FactComparison {
         unsettled);
   }
 
-  /** Waits until the facts include this time. Returns empty on success, and a result on timeout. */
+  /**
+   * Waits until the facts include all inserts up to the given time. Returns empty on success, or
+   * the audit result to report after a timeout.
+   */
   private Optional<Result> await(Instant time) throws InterruptedException {
     FactProgress.Reading reading =
         request

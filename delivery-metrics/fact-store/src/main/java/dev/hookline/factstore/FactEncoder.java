@@ -12,10 +12,15 @@ import java.time.Instant;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** Encodes one fact after the other in RowBinary, and hashes it. Not thread-safe. */
+/**
+ * Encodes facts in RowBinary and hashes their key and content. The buffers are reused, so the
+ * accessors describe the fact that was last passed to {@link #encode}. Not thread-safe.
+ */
 final class FactEncoder {
 
-  /** Takes no lock for each value, which would cost more than the value. */
+  /**
+   * An unsynchronized byte buffer. Taking a lock for each value would cost more than writing it.
+   */
   private static final class Buffer extends ByteArrayOutputStream {
     @Override
     @SuppressWarnings("UnsynchronizedOverridesSynchronized")
@@ -68,8 +73,9 @@ final class FactEncoder {
   }
 
   /**
-   * Returns the first 64 bits of the key's SHA-256. For a job, the top byte is its quarter, by
-   * which {@code fact_workflow_jobs} is sorted. Stored row ids depend on it.
+   * Returns the first 64 bits of the SHA-256 of the fact's key. For a workflow job, the top byte is
+   * the number of its 91-day period instead, so that {@code fact_workflow_jobs} is roughly sorted
+   * by time. Stored row ids are derived from this value, so it must not change.
    */
   long keyHash() {
     long hash = key.hash(sha256);
@@ -78,7 +84,10 @@ final class FactEncoder {
         : (sortTime.getEpochSecond() / QUARTER_SECONDS) << 56 | hash >>> 8;
   }
 
-  /** Prefers the start, so that a job keeps its row id when it ends. */
+  /**
+   * Returns the job's start time, or its end time if the start is unknown. Preferring the start
+   * keeps the row id stable when the job ends.
+   */
   private static @Nullable Instant firstTime(WorkflowJobFact job) {
     return job.startedAt() != null ? job.startedAt() : job.finishedAt();
   }

@@ -15,25 +15,31 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** Reads how far the worker has computed the facts. The analyst's client is enough. */
+/**
+ * Reads up to which time the worker has computed the facts, and which scopes have failed. It needs
+ * only the read-only analyst user.
+ */
 public final class FactProgress {
 
-  /** What to do if the facts do not advance. */
+  /** The advice shown to the user if the facts do not advance. */
   public static final String ADVICE =
       "The worker computes them: check with 'hookline status' that its task 'facts' runs.";
 
-  /** Older facts are behind. An idle worker reports every 10 seconds. */
+  /**
+   * The age above which the facts are reported as behind. An idle worker still publishes its
+   * progress every 10 seconds.
+   */
   public static final Duration MAX_AGE = Duration.ofSeconds(30);
 
-  /** Stands for all organisations, here and in the table {@code fact_progress}. */
+  /** The value of {@code org} that means all organisations, here and in {@code fact_progress}. */
   public static final String ALL = ApplicationProgress.ALL_ORGANISATIONS;
 
   private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
   private static final int MAX_NAMED_ORGANISATIONS = 5;
 
   /**
-   * A time in the future comes from a wrong clock, and proves nothing. The second part gives a row
-   * for all organisations even if the table is empty.
+   * Selects the watermark of each organisation. Times in the future come from a wrong clock and are
+   * ignored. The UNION guarantees a row for {@link #ALL} even if the table is empty.
    */
   private static final Sql PROGRESS =
       Sql.of(
@@ -51,10 +57,12 @@ public final class FactProgress {
           FROM fact_scopes AS s FINAL WHERE state = 'failed' GROUP BY org ORDER BY org""");
 
   /**
-   * The scopes of an organisation that keep old facts, because they cannot be computed.
+   * A summary of an organisation's scopes that cannot be computed, and therefore keep their old
+   * facts.
    *
-   * @param scope the first of them by name
-   * @param error that scope's error, which may quote a payload
+   * @param scopes the number of failed scopes
+   * @param scope the name of the alphabetically first failed scope
+   * @param error the error of that scope, which may quote a payload
    */
   public record Failure(String org, long scopes, String scope, String error) {
 
@@ -70,17 +78,17 @@ public final class FactProgress {
   }
 
   /**
-   * One reading. The times are on ClickHouse's clock.
+   * A snapshot of the worker's progress. All times are on ClickHouse's clock.
    *
-   * @param currentAt objects inserted before it are in the facts, unless their scope failed; the
-   *     epoch if no worker has computed facts yet
-   * @param organisations the same time for each organisation that has objects, sorted by name;
-   *     never before {@code currentAt}
+   * @param currentAt the watermark: objects inserted before this time are included in the facts,
+   *     unless their scope has failed. It is the epoch if no worker has computed facts yet.
+   * @param organisations the watermark of each organisation that has objects, sorted by name; never
+   *     before {@code currentAt}
    */
   public record Reading(
       Instant now, Instant currentAt, Map<String, Instant> organisations, List<Failure> failures) {
 
-    /** Returns the part of this reading that is about one organisation, or about {@link #ALL}. */
+    /** Returns this reading narrowed to one organisation, or unchanged for {@link #ALL}. */
     public Reading of(String org) {
       if (org.equals(ALL)) {
         return this;
@@ -93,7 +101,7 @@ public final class FactProgress {
           failures.stream().filter(failure -> failure.org().equals(org)).toList());
     }
 
-    /** Returns how many scopes keep old facts. */
+    /** Returns the number of scopes that cannot be computed. */
     public long failedScopes() {
       return failures.stream().mapToLong(Failure::scopes).sum();
     }
@@ -106,10 +114,10 @@ public final class FactProgress {
     }
 
     /**
-     * Returns sentences on the organisations whose metrics are behind or have a failed scope. It
-     * names the first five of each kind.
+     * Returns a warning for each organisation whose metrics are behind, and for each that has a
+     * failed scope. There are at most five warnings of either kind.
      *
-     * @param withErrors whether to include the errors, which may name people
+     * @param withErrors whether to include the error messages, which may contain personal data
      */
     public List<String> warnings(boolean withErrors) {
       Stream<String> failed =
@@ -138,7 +146,7 @@ public final class FactProgress {
               + " are not complete yet: the worker has not computed all of them.";
     }
 
-    /** Returns whether the facts include what was inserted up to this time. */
+    /** Returns whether the facts include all objects that were inserted up to the given time. */
     public boolean includes(Instant time) {
       return currentAt.isAfter(time);
     }
@@ -153,14 +161,14 @@ public final class FactProgress {
       return includes(now) ? Duration.ZERO : Duration.between(currentAt, now);
     }
 
-    /** Describes a wait for the worker, with the age of the facts. */
+    /** Returns a progress message for a command that waits for the worker, with the current lag. */
     public String waitingFor() {
       return hasFacts()
           ? "waiting for the facts, which are " + age().toSeconds() + " s behind"
           : "waiting for the first facts";
     }
 
-    /** Says until when the facts are current, as a sentence. */
+    /** Returns a sentence that tells the user up to which time the metrics are current. */
     public String describe() {
       return hasFacts()
           ? "The metrics are current until " + currentAt.truncatedTo(ChronoUnit.SECONDS) + "."
@@ -170,12 +178,12 @@ public final class FactProgress {
 
   private final ClickHouseClient clickHouse;
 
-  /** Reads through this client. */
+  /** Creates a reader without sending a query. */
   public FactProgress(ClickHouseClient clickHouse) {
     this.clickHouse = clickHouse;
   }
 
-  /** Queries the server. The reading is about all organisations. */
+  /** Queries ClickHouse for the progress of all organisations. */
   public Reading read() {
     // Read the progress first, so that no earlier failure is missed.
     JsonNode rows = clickHouse.query(PROGRESS).path("data");
@@ -192,12 +200,13 @@ public final class FactProgress {
   }
 
   /**
-   * Waits until the facts include what was inserted up to this time, on ClickHouse's clock.
+   * Waits until the facts include all objects that were inserted up to the given time, which is on
+   * ClickHouse's clock.
    *
    * @param org the organisation whose facts to wait for, or {@link #ALL}
    * @param progress receives {@link Reading#waitingFor} at each poll
-   * @return the last reading of that organisation, which does not {@link Reading#includes include}
-   *     the time after a timeout
+   * @return the organisation's last reading. A timeout does not throw, so check the result with
+   *     {@link Reading#includes}.
    */
   public Reading await(
       String org, Instant time, Duration timeout, Sleeper sleeper, Consumer<String> progress) {

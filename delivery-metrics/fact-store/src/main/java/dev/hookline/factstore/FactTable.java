@@ -24,7 +24,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** A table of facts, with the columns of its record. */
+/** Describes a fact table: the record type of its rows, its columns, and the columns of its key. */
 record FactTable(
     Class<? extends Fact> type, String name, List<ObjectType.Column> columns, Set<String> key) {
 
@@ -59,7 +59,9 @@ record FactTable(
     return columns.stream().map(ObjectType.Column::name).collect(Collectors.joining(", "));
   }
 
-  /** Returns the content of a row that deletes a fact. */
+  /**
+   * Returns the RowBinary content of a tombstone, in which all columns but {@code org} are empty.
+   */
   byte[] tombstone(String org) {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     for (ObjectType.Column column : columns) {
@@ -74,7 +76,7 @@ record FactTable(
     } else if (column.type() == long.class || column.type() == Instant.class) {
       return 0L;
     }
-    // A zero byte is also an empty string and an empty array.
+    // false is encoded as a zero byte, which RowBinary also reads as an empty string or array.
     return false;
   }
 

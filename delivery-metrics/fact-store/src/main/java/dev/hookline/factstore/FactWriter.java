@@ -11,10 +11,16 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
-/** Inserts the rows of one update, between two marks for each scope in {@code fact_scopes}. */
+/**
+ * Buffers and inserts the fact rows of one update. Each changed scope is marked as {@code writing}
+ * in {@code fact_scopes} before its first row is inserted, and gets its final state after the last.
+ */
 final class FactWriter implements Consumer<StoredRows.Write> {
 
-  /** A buffer takes up to three times its size while it grows, or is inserted. */
+  /**
+   * The buffered size that triggers a flush. It is a small share of the heap, because a buffer
+   * needs up to three times its size while it grows or is inserted.
+   */
   private static final long MAX_BUFFERED_BYTES =
       Math.min(16 << 20, Runtime.getRuntime().maxMemory() / 50);
 
@@ -27,10 +33,11 @@ final class FactWriter implements Consumer<StoredRows.Write> {
   private long bufferedBytes;
 
   /**
-   * Starts an update.
+   * Creates the writer for one update.
    *
-   * @param insert takes a table with its columns, and rows in RowBinary
-   * @param writer the random id of this store
+   * @param insert performs an insert, given the table name with its column list, and the rows in
+   *     RowBinary
+   * @param writer the random id of the store that writes
    */
   FactWriter(BiConsumer<String, byte[]> insert, ScopeMarks marks, long writer) {
     this.insert = insert;
@@ -53,7 +60,9 @@ final class FactWriter implements Consumer<StoredRows.Write> {
     }
   }
 
-  /** Inserts the remaining rows, and then the marks that say something new. */
+  /**
+   * Inserts the remaining rows, and then the final mark of each scope whose rows or mark changed.
+   */
   void finish(Map<Scope, Mark> results) {
     flush();
     Map<Scope, Mark> lastMarks = new HashMap<>(results);

@@ -28,11 +28,13 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * A table of objects, and the id by which changed objects are read again.
+ * Describes an object table from which facts are computed, and the id by which its changed objects
+ * are read again.
  *
- * @param group the table whose ids these are. A job changes its run, and a transition its issue.
- * @param idColumn a column or an expression of the sorting key, so no newer version of an object
- *     has another id
+ * @param group the table to which the ids refer. For example, jobs are in the group {@code
+ *     workflow_runs}, because a changed job is tracked by the id of its run.
+ * @param idColumn a column of the sorting key, or an expression on it, so that all versions of an
+ *     object have the same id
  */
 record InputTable<T extends ModelObject>(
     Class<T> type, String name, String group, String idColumn, Function<T, ?> id) {
@@ -40,7 +42,9 @@ record InputTable<T extends ModelObject>(
   static final String RUNS = "workflow_runs";
   static final String ISSUES = "issues";
 
-  /** What a delivery scope reads of its repositories, beside the workflows that deploy. */
+  /**
+   * The tables that a delivery scope reads for its repositories, apart from deploying workflows.
+   */
   static final List<InputTable<?>> DELIVERY =
       List.of(
           table(PullRequest.class, "number", PullRequest::number),
@@ -52,7 +56,7 @@ record InputTable<T extends ModelObject>(
           table(DeploymentStatus.class, "deployment_id", DeploymentStatus::deploymentId),
           table(Release.class, "id", Release::id));
 
-  /** What all scopes of an organisation share. */
+  /** The tables whose objects are shared by all scopes of an organisation. */
   static final List<InputTable<?>> SHARED =
       List.of(
           table(Account.class, "account_id", Account::accountId),

@@ -9,10 +9,16 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 
-/** A copy of the objects that meet some conditions. An unchanged object keeps its place. */
+/**
+ * An in-memory copy of the objects that match a set of SQL conditions. A refresh leaves unchanged
+ * objects at their position in the list.
+ */
 final class ObjectCache {
 
-  /** What a refresh changed. A new version of an object removes the previous version. */
+  /**
+   * The changes made by a refresh. For an updated object, the old version is in {@code removed} and
+   * the new version in {@code added}.
+   */
   record Delta(List<ModelObject> removed, List<ModelObject> added) {
     boolean isEmpty() {
       return removed.isEmpty() && added.isEmpty();

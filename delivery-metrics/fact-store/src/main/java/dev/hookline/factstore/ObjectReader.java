@@ -14,12 +14,16 @@ import java.util.Map;
 import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
 
-/** Reads the newest version of an organisation's objects. They share their equal values. */
+/**
+ * Reads the newest version of an organisation's objects. Equal field values are interned to save
+ * heap.
+ */
 final class ObjectReader {
 
   /**
-   * The heap of an object without its strings, with what the rules derive from it. The figure is
-   * from a class histogram of the monorepo in {@code bench analytics}.
+   * The estimated heap of one object, without its strings but including what the delivery rules
+   * derive from it. The figure is from a class histogram of the monorepo in {@code bench
+   * analytics}.
    */
   private static final int OBJECT_BYTES = 500;
 
@@ -30,7 +34,9 @@ final class ObjectReader {
   private final LongConsumer heap;
   private final Map<Object, Object> shared = new HashMap<>();
 
-  /** Tells {@code heap} the estimated bytes of all that it reads. */
+  /**
+   * Creates a reader that reports the estimated size of what it reads to {@code heap}, in bytes.
+   */
   ObjectReader(ClickHouseClient clickHouse, String org, LongConsumer heap) {
     this.clickHouse = clickHouse;
     this.org = org;

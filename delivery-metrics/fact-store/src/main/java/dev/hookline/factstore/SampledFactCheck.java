@@ -5,14 +5,17 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/** Adds the comparison of a few small scopes to each continuous audit. The scopes take turns. */
+/**
+ * The part of the continuous audit that recomputes a few small scopes and compares them with the
+ * stored facts. Each audit takes the next scopes in rotation.
+ */
 public final class SampledFactCheck implements AuditCheck {
 
   private static final int MAX_SCOPES = 5;
 
   private final FactStore store;
 
-  /** Uses the store that the worker keeps updating, because both must share its heap. */
+  /** Creates the check. It needs the worker's own store, so that both share one heap budget. */
   public SampledFactCheck(FactStore store) {
     this.store = store;
   }
@@ -27,7 +30,7 @@ public final class SampledFactCheck implements AuditCheck {
         new FactComparison(
                 request, selected -> store.differences(scopes.stream().filter(selected).toList()))
             .run();
-    // Stale facts do not fail the audit: the status shows their age.
+    // Facts that lag behind do not fail the audit, because the status already shows their age.
     return result.unsettled().isEmpty() ? result : FactComparison.unverified(scopes.size());
   }
 

@@ -12,9 +12,11 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * What {@code fact_scopes} says about the scopes of one update. Read it before the objects.
+ * The stored state of the scopes of one update. It must be read before their objects are.
  *
- * @param version of the update's rows: the time in microseconds, and above all stored versions
+ * @param byScope the mark of each scope, which is its row in {@code fact_scopes}
+ * @param version the version for the update's rows: the current time in microseconds, raised above
+ *     all stored versions if necessary
  * @param tablesWithRows the tables that have rows of these scopes
  */
 record ScopeMarks(Map<Scope, Mark> byScope, long version, Set<String> tablesWithRows) {
@@ -26,9 +28,9 @@ record ScopeMarks(Map<Scope, Mark> byScope, long version, Set<String> tablesWith
       Stream.concat(Stream.of(TABLE), FactTable.ALL.stream().map(FactTable::name)).toList();
 
   /**
-   * The state of a scope.
+   * The state of a scope in {@code fact_scopes}: writing, written or failed.
    *
-   * @param checksum identifies the rows that the update left. {@link FactReads} checks it.
+   * @param checksum the checksum of the scope's fact rows, which {@link FactReadGuard} verifies
    */
   record Mark(String state, String error, long checksum) {
     static final Mark WRITING = new Mark("writing", "", 0);
@@ -59,8 +61,9 @@ record ScopeMarks(Map<Scope, Mark> byScope, long version, Set<String> tablesWith
 
   static ScopeMarks read(ClickHouseClient clickHouse, List<Task> tasks) {
     Sql condition = condition(tasks.stream().map(Task::scope).toList());
-    // The stored versions count too, as the clock may have been set back. Once a scope was compared
-    // whole, its mark has the highest version, so an event need not read all rows.
+    // The new version must exceed the stored ones even if the clock was set back. Once a scope has
+    // been compared in full, its mark has the highest version, so an incremental update reads only
+    // one row per fact table, to learn whether the table has any.
     boolean wereCompared = tasks.stream().allMatch(task -> task.ids().isComplete());
     List<Sql> maxima = new ArrayList<>(List.of(NOW));
     for (String table : FACT_TABLES) {

@@ -39,7 +39,7 @@ public final class StoredCatalog {
     }
   }
 
-  /** Returns a catalog with each repository under the name that it has in its newest event. */
+  /** Returns a copy of the catalog in which renamed repositories have their current names. */
   public static Catalog withCurrentNames(ClickHouseClient clickHouse, String org, Catalog catalog) {
     List<Repository> repositories =
         new ObjectReader(clickHouse, org, bytes -> {}).read(Repository.class, Conditions.ALL);

@@ -1,6 +1,4 @@
-/**
- * Keeps the fact tables equal to what the objects give. See delivery-metrics/docs/fact-store.md.
- */
+/** Keeps the fact tables up to date as objects change. See delivery-metrics/docs/fact-store.md. */
 @NullMarked
 package dev.hookline.factstore;
 

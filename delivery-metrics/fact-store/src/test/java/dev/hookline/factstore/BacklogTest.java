@@ -127,7 +127,7 @@ class BacklogTest {
     assertThat(take(true)).containsExactly(SMALL);
   }
 
-  /** Also lets the delay of the retry pass. */
+  /** Queues scopes, fails their batch, and advances the clock past the retry delay. */
   private List<Scope> failABatchOf(int scopes) {
     IntStream.range(0, scopes).forEach(number -> add(new Scope("acme", "small/" + number), 1));
     List<Scope> batch = take(false);

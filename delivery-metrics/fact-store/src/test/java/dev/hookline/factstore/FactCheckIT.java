@@ -15,7 +15,9 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** The audits with the check of the facts. No worker runs, so the facts are stuck at first. */
+/**
+ * Tests the audits with their check of the facts. No worker runs, so the facts are behind at first.
+ */
 class FactCheckIT extends AuditedLog {
 
   private static final String SURPLUS_FACT =

@@ -25,7 +25,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A real fact store stands in for the worker. It runs whenever the comparison waits. */
+/**
+ * Tests the comparison with a real fact store in place of the worker, which runs whenever the
+ * comparison waits.
+ */
 class FactComparisonIT {
   @RegisterExtension
   static final ServersExtension STACK = ServersExtension.with(ServerType.CLICKHOUSE);
@@ -100,9 +103,9 @@ class FactComparisonIT {
         .contains("waiting for the facts, which are ", " s behind", FactProgress.ADVICE);
   }
 
-  /** Each of the three waits takes 3 s, and would fit the timeout alone. */
   @Test
   void allWaitsShareOneDeadline() throws Exception {
+    // Each of the three waits takes 3 s, which on its own would be within the timeout.
     AtomicInteger polls = new AtomicInteger();
     AuditCheck.Result result =
         compare(
@@ -149,7 +152,7 @@ class FactComparisonIT {
         .run(new AuditCheck.Request(analyst, now, new WaitBudget(TIMEOUT, sleeper), 0, step -> {}));
   }
 
-  /** A worker that takes the facts for correct. */
+  /** Acts as a worker that considers the facts correct, and so only advances the watermark. */
   private static void onlyReportProgress() {
     run("INSERT INTO fact_progress (current_at) SELECT now64(3)");
   }

@@ -23,16 +23,16 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Sends a random history in random order and in small steps to one store. After each step, the
- * stored facts must equal a computation from nothing.
+ * Sends a random history to one store, in random order and in small steps. After each step, the
+ * stored facts must equal a computation from scratch.
  *
- * <p>A seed takes about 45 CPU seconds, so only two seeds run by default. Odd seeds have a small
- * heap, from which seed 1 evicts scopes. Even seeds have the step with many ids, which needs a
- * large heap. After a change to the store, set {@code -Dseeds=20}.
+ * <p>A seed takes about 45 CPU seconds, so only two seeds run by default. Odd seeds use a small
+ * heap, from which seed 1 evicts scopes. Even seeds include the step with many ids, which needs a
+ * large heap. After changing the store, run it with {@code -Dseeds=20}.
  */
 class FactStorePropertyIT extends FactStoreFixture {
 
-  /** What happens in a step, beside its new objects. */
+  /** What happens in a step in addition to the insert of new objects. */
   private enum Step {
     PLAIN,
     CATALOG,
@@ -47,7 +47,7 @@ class FactStorePropertyIT extends FactStoreFixture {
   private static final int PLAIN_STEPS = 5;
   private static final long LARGE_HEAP = 1 << 30;
 
-  /** Each scope fits into this heap, but not all scopes together. Seed 1 would use 120 KiB. */
+  /** A heap budget that holds any one scope, but not all together. Seed 1 would use 120 KiB. */
   private static final long SMALL_HEAP = 90 << 10;
 
   private final Set<String> seenSteps = ConcurrentHashMap.newKeySet();
@@ -138,7 +138,10 @@ class FactStorePropertyIT extends FactStoreFixture {
     }
   }
 
-  /** The store that fails is either the long-lived store, or another store that is then gone. */
+  /**
+   * Makes an insert fail, either in the long-lived store or in a second store that is then
+   * discarded.
+   */
   private void failAnInsert() {
     send();
     insertsUntilFailure.set(1 + random.nextInt(4));
@@ -161,7 +164,7 @@ class FactStorePropertyIT extends FactStoreFixture {
     send(random.nextInt(6), 1 + random.nextInt(16));
   }
 
-  /** Also sends one object for a second time. */
+  /** Inserts the next simulated objects and some random ones, and repeats one object. */
   private void send(int simulatedObjects, int randomObjects) {
     List<ModelObject> next = unsent.subList(0, Math.min(simulatedObjects, unsent.size()));
     List<ModelObject> objects = new ArrayList<>(next);

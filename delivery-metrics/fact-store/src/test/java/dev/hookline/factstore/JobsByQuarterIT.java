@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.hookline.clients.clickhouse.Sql;
 import org.junit.jupiter.api.Test;
 
-/** The row ids of jobs and the sorting key of {@code fact_workflow_jobs} work together. */
+/** Tests that the row ids of jobs make use of the sorting key of {@code fact_workflow_jobs}. */
 class JobsByQuarterIT extends FactStoreFixture {
 
   private static final String RUNS =
@@ -14,7 +14,7 @@ class JobsByQuarterIT extends FactStoreFixture {
       INSERT INTO workflow_runs (org, source, repo_id, run_id, attempt, status, conclusion)
       SELECT 'acme', 'github', 7, number + 1, 1, 'completed', 'success' FROM numbers(100)""";
 
-  /** A job ends every two hours. */
+  /** Inserts jobs, one of which ends every two hours. */
   private static final String JOBS =
       """
       INSERT INTO workflow_jobs (org, source, version, repo_id, run_id, attempt, id, name, status, conclusion,

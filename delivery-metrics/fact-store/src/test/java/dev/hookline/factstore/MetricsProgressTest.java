@@ -59,7 +59,10 @@ class MetricsProgressTest {
         .isEqualTo("{\"facts_current_at\":null,\"facts_behind\":{},\"failed_scopes\":[]}");
   }
 
-  /** The facts of the organisation busy have the given age, and those of quiet are current. */
+  /**
+   * Returns a snapshot in which the facts of "busy" have the given age, and those of "quiet" are
+   * current.
+   */
   private static ApplicationProgress.Snapshot snapshot(
       int ageSeconds, FactProgress.Failure... failures) {
     Instant currentAt = NOW.minusSeconds(ageSeconds);

@@ -23,14 +23,15 @@ import java.util.List;
 import java.util.Random;
 
 /**
- * Makes catalogs, and objects from so few ids and names that they often replace and refer to each
- * other. All sources use the same ids, and an older version often comes after a newer version.
+ * Generates random catalogs and objects. It uses so few ids and names that the objects often
+ * replace and refer to each other. All sources use the same ids, and versions often arrive out of
+ * order.
  */
 final class RandomChanges {
 
   static final String INVALID_CATALOG = "{\"colour\": 1}";
 
-  /** A double cannot hold this id. */
+  /** An id that a double cannot represent exactly. */
   private static final long HIGH_ID = (1L << 61) + 2;
 
   private static final String ODD_NAME = "it's 100%s \\ {odd}";
@@ -47,7 +48,7 @@ final class RandomChanges {
     this.random = random;
   }
 
-  /** Returns a valid catalog. Its services join and split scopes. */
+  /** Returns a valid catalog, whose services cause scopes to be merged and split. */
   String catalog() {
     return """
         {"deployments": [{"by": "deployment_status"}, %s, %s],
@@ -88,7 +89,10 @@ final class RandomChanges {
     };
   }
 
-  /** On GitLab, the runs of a family share a commit, and each is the child of the run before it. */
+  /**
+   * Returns a random run. On GitLab, related runs share a commit, and each is the child of the
+   * previous run.
+   */
   private WorkflowRun run() {
     boolean isGitLab = random.nextBoolean();
     long runId = runId();
@@ -118,7 +122,7 @@ final class RandomChanges {
   private WorkflowJob job() {
     boolean isGitLab = random.nextBoolean();
     long runId = runId();
-    // A job's quarter is part of its row id.
+    // Vary the quarter, because it is part of a job's row id.
     Instant start = time().minus(Duration.ofDays(100L * random.nextInt(2)));
     return new WorkflowJob(
         from(isGitLab ? "gitlab" : "github"),
@@ -179,7 +183,9 @@ final class RandomChanges {
         null);
   }
 
-  /** Most transitions agree on the category of a status. */
+  /**
+   * Returns a random transition. A few of them disagree with the others about a status's category.
+   */
   private IssueTransition issueTransition() {
     String status = pick(STATUSES);
     String category = status.equals("1") ? "new" : "done";

@@ -43,7 +43,7 @@ class ScopeCacheIT extends FactStoreFixture {
     return Stream.of(FIRST, SECOND, THIRD).filter(cache::contains).toList();
   }
 
-  /** Its only object is the fixture's issue. */
+  /** Returns a cache entry of the given size, whose only object is the fixture's issue. */
   private static ScopeCache.Entry entryOf(long bytes) {
     ObjectCache objects = new ObjectCache();
     ObjectReader reader = new ObjectReader(writer, "acme", estimate -> {});

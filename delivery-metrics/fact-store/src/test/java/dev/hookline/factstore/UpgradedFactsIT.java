@@ -18,7 +18,7 @@ class UpgradedFactsIT {
       throws IOException, InterruptedException {
     try (ReleasedDatabase released = new ReleasedDatabase(home)) {
       ClickHouseClient writer = released.client();
-      // This leaves the column as empty as a new one is.
+      // Dropping and adding the column leaves it as empty as a column that a migration has added.
       writer.execute(Sql.of("ALTER TABLE fact_pull_requests DROP COLUMN title"));
       writer.execute(Sql.of("ALTER TABLE fact_pull_requests ADD COLUMN title String AFTER id"));
       released.migrate(ReleasedDatabase.NAME, Schema.all());

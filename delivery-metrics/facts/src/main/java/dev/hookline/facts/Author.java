@@ -11,7 +11,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who made a change.
+ * The author of a change, and the team that the change counts for.
  *
  * @param login the newest login; null if it is unknown
  * @param kind human, bot or agent
@@ -47,8 +47,9 @@ record Author(@Nullable String login, String kind, List<String> teams) {
   }
 
   /**
-   * Returns who asked an agent for a pull request. Copilot assigns its pull request to itself and
-   * to that person. A requested reviewer says less: a code owner is requested too.
+   * Returns the person who asked a coding agent for a pull request, which is its first human
+   * assignee. Copilot assigns its pull requests to itself and to that person. Requested reviewers
+   * are not used, because they may just be code owners.
    */
   private static Optional<People.Identity> requesterOf(PullRequest request, People people) {
     return request.participants().assigneeIds().stream()
@@ -57,7 +58,10 @@ record Author(@Nullable String login, String kind, List<String> teams) {
         .findFirst();
   }
 
-  /** Returns the columns of a row, with the assistant that a commit or the pull request names. */
+  /**
+   * Returns the author columns of a row. For a human author, they include the AI assistant that a
+   * commit or the pull request mentions.
+   */
   Authorship columns(@Nullable PullRequest request, List<Commit> commits) {
     String assistant = kind.equals("human") ? assistantOf(request, commits) : "";
     return new Authorship(login, kind, teams, assistant.isEmpty() ? null : assistant);

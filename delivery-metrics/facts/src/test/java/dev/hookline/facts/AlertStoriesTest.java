@@ -147,7 +147,10 @@ class AlertStoriesTest {
     return story.now();
   }
 
-  /** Each alert is its fingerprint, service, start and end. It is firing if the end is a dash. */
+  /**
+   * Sends alerts, each written as its fingerprint, service, start and end. A dash as the end means
+   * that the alert is still firing.
+   */
   private void send(String alerts) {
     send(alerts, "\"namespace\": \"shop\"");
   }

@@ -32,7 +32,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
 
-/** The facts that a file of resources/cases gives. */
+/**
+ * The facts computed from a test case, such as a file in resources/cases, with helpers to query
+ * them.
+ */
 record CaseRows(List<Fact> facts) {
 
   private static final int SHUFFLES = 5;
@@ -98,7 +101,10 @@ record CaseRows(List<Fact> facts) {
     }
   }
 
-  /** GitLab's events keep their time of receipt, because some have no other time. */
+  /**
+   * Shuffles the deliveries and reassigns their receipt times. GitLab's events keep their original
+   * receipt time, because some have no other timestamp.
+   */
   private static List<Delivery> shuffle(List<Delivery> deliveries, Random random) {
     List<Delivery> shuffled = new ArrayList<>(deliveries);
     Collections.shuffle(shuffled, random);
@@ -127,7 +133,10 @@ record CaseRows(List<Fact> facts) {
     return facts;
   }
 
-  /** The repositories of a case have different ids, whatever their source. */
+  /**
+   * Computes the issue and CI facts of one repository. Matching by id is enough, because the
+   * repositories of a case have distinct ids across providers.
+   */
   private static List<Fact> issuesAndRuns(
       Catalog catalog, Repository repository, List<ModelObject> objects) {
     long id = repository.repoId();

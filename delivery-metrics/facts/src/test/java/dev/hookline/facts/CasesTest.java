@@ -12,8 +12,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * How teams ship. Each file in resources/cases tells its story, and has queries with their right
- * rows. The module cli runs those queries in CasesIT.
+ * Tests the scenarios in resources/cases. Each file describes how a team ships, and has queries
+ * with their expected rows, which CasesIT in the cli module runs.
  */
 class CasesTest {
 

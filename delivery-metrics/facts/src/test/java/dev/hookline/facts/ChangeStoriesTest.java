@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Which deployment ships which change, in stories that the cases do not tell. */
+/** Tests which deployment ships which change, in scenarios that resources/cases does not cover. */
 class ChangeStoriesTest {
 
   @ParameterizedTest

@@ -17,7 +17,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Treats a whole organisation as one scope, and continues its computation where that is possible.
+ * Computes a whole organisation as one scope, updating the computation incrementally where
+ * possible.
  */
 public final class ChangingScope {
   private final String org;
@@ -31,7 +32,7 @@ public final class ChangingScope {
     this.org = org;
   }
 
-  /** Takes all current objects, and returns all current rows. */
+  /** Updates the computation to the given complete set of objects, and returns all current rows. */
   public Collection<Fact> update(
       Catalog catalog, People people, Collection<? extends ModelObject> objects) {
     ServiceDirectory directory =
@@ -69,12 +70,12 @@ public final class ChangingScope {
     return rows.values();
   }
 
-  /** Returns how many updates have continued the computation. */
+  /** Returns how many updates were incremental rather than computed from scratch. */
   public int continued() {
     return continued;
   }
 
-  /** Returns how many rows all updates have made, also those that had not changed. */
+  /** Returns how many rows all updates have published, including unchanged rows. */
   public int published() {
     return published;
   }

@@ -33,7 +33,7 @@ public record DeliveryFacts(
   static final Comparator<Fact> ORDER =
       Comparator.comparing(DeliveryFacts::kindOf).thenComparing(DeliveryFacts::timeOf);
 
-  /** Applies the delivery rules from nothing. Changes and deployments are in {@link #ORDER}. */
+  /** Applies the delivery rules from scratch. Changes and deployments are in {@link #ORDER}. */
   public static DeliveryFacts compute(
       String org, Catalog catalog, People people, Collection<? extends ModelObject> objects) {
     List<Fact> rows = new ArrayList<>(new ChangingScope(org).update(catalog, people, objects));
@@ -48,7 +48,10 @@ public record DeliveryFacts(
         only(ServiceFact.class, rows));
   }
 
-  /** Direct commits come before pull requests, and these before a clone. Rollouts come first. */
+  /**
+   * Returns a row's sort group. Changes are ordered as direct commits, pull requests, then commits
+   * from a clone. Deployments in a rollout come before other deployments.
+   */
   private static int kindOf(Fact row) {
     if (row instanceof ChangeFact change) {
       return change.number() != null ? 1 : change.repository().source().equals("git") ? 2 : 0;

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** What the delivery rules make of the demo's company, at any hour of its last week. */
+/** Tests the facts of the demo company at any hour of its last week. */
 class DemoStoryTest {
 
   private static final LocalDate MONDAY = LocalDate.of(2026, 6, 15);

@@ -11,7 +11,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Which rollouts fail and which repair them, in stories that the cases do not tell. */
+/**
+ * Tests which rollouts fail and which repair them, in scenarios that resources/cases does not
+ * cover.
+ */
 class FailureStoriesTest {
 
   private static final String GITOPS =
@@ -264,7 +267,7 @@ class FailureStoriesTest {
     assertThat(rows.pullRequest(2).deployment().deployedAt()).isNull();
   }
 
-  /** The manifests f1 and f2 name the commits m1 and m2 of the code. */
+  /** Adds the code commits m1 and m2, and the manifest commits f1 and f2 that deploy them. */
   private static void twoManifests(Story story) {
     story.squash(1, "main", "a");
     story.squash(2, "main", "a");

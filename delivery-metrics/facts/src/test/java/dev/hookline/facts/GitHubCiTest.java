@@ -11,7 +11,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Each attempt is requested at second 100 and last updated at second 900. */
+/**
+ * Tests the CI facts for GitHub Actions. Each attempt is requested at second 100 and last updated
+ * at second 900.
+ */
 class GitHubCiTest {
   private static final String RUNS = "https://github.com/acme/shop/actions/runs/";
 
@@ -133,7 +136,7 @@ class GitHubCiTest {
         .containsExactly(1L, 10L);
   }
 
-  /** Takes the queue time, the run time and the second of the end. */
+  /** Asserts the first run's queue time, run time and end second, separated by spaces. */
   private void assertTimes(String expected) {
     WorkflowRunFact row = rows().all(WorkflowRunFact.class).get(0);
     Instant finishedAt = row.finishedAt();

@@ -12,7 +12,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Each pipeline is created at second 0, and reports a queue time of 1 s and a duration of 77 s. */
+/**
+ * Tests the CI facts for GitLab. Each pipeline is created at second 0, and reports a queue time of
+ * 1 s and a duration of 77 s.
+ */
 class GitLabCiTest {
   private static final String PROJECT = "https://gitlab.example/acme/shop";
 
@@ -175,7 +178,7 @@ class GitLabCiTest {
         .containsExactly("2");
   }
 
-  /** Takes the run and attempt, the conclusion, the queue time and the run time of each row. */
+  /** Asserts the run rows, each written as "run/attempt conclusion queueSeconds runSeconds". */
   private void assertAttempts(String... expected) {
     assertThat(rows("").all(WorkflowRunFact.class))
         .map(
@@ -215,7 +218,7 @@ class GitLabCiTest {
     deliveries.add(new Delivery("gitlab", "pipeline", body, at(10_000)));
   }
 
-  /** Each job waits 5 s for its runner. */
+  /** Returns the JSON of a job that waited 5 s for its runner. */
   private static String job(
       int id, String name, String status, int created, int started, int finished) {
     return """

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What an imported clone gives, alone and beside a provider. */
+/** Tests the facts from an imported clone, both alone and combined with a provider's webhooks. */
 class GitStoriesTest {
 
   private Story story = new Story("github");

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Which links are certain, what Hookline guesses, and what is live after that. */
+/** Tests which deployment links are certain or guessed, and which changes are then live. */
 class GraphStoriesTest {
 
   @ParameterizedTest
@@ -369,7 +369,7 @@ class GraphStoriesTest {
         subject + "\n\n(cherry picked from commit " + Story.sha(original) + ")");
   }
 
-  /** Deployment 1 ships #1 as m1. Then #2 is merged as m2. */
+  /** Returns a story in which #1 is merged as m1 and deployed, and then #2 is merged as m2. */
   private static Story oneLiveAndOneWaiting(String source) {
     Story story = new Story(source);
     story.squash(1, "main", "a");

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Which rollouts a hotfix fails, and which it makes rework. */
+/** Tests which rollouts a hotfix marks as failed, and which as rework. */
 class HotfixStoriesTest {
 
   @Test

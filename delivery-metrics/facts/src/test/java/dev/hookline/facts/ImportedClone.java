@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Tells what imports of a clone sent. Each step takes an hour, from the day before a {@link Story}
- * begins. A commit is written ten minutes before it is committed.
+ * Builds the objects that imports of a clone would send. Each step takes an hour, from the day
+ * before a {@link Story} begins. A commit is written ten minutes before it is committed.
  */
 final class ImportedClone {
 

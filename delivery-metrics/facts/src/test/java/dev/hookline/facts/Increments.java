@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 
-/** Checks that a continued computation gives the rows of a new computation. */
+/** Checks that an incrementally updated computation yields the same rows as one from scratch. */
 public final class Increments {
   private static final int STEPS = Integer.getInteger("steps", 6);
 
@@ -25,7 +25,7 @@ public final class Increments {
     this.catalog = catalog;
   }
 
-  /** Takes a few random objects away and gives them back, in each of some steps. */
+  /** Repeatedly removes a few random objects and adds them back, comparing the rows each time. */
   public static void assertEqualToNewComputations(
       Catalog catalog, List<ModelObject> all, Random random) {
     Increments increments = new Increments(catalog);
@@ -58,7 +58,7 @@ public final class Increments {
     assertThat(surplus).as("rows that are too many (1) or missing (-1)").isEmpty();
   }
 
-  /** Returns how many checks have continued the computation. */
+  /** Returns how many checks updated the computation incrementally. */
   public int continued() {
     return scope.continued();
   }

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the names of the job and the workflow say about a deployment on GitHub. */
+/** Tests how job and workflow names affect whether and how a GitHub deployment counts. */
 class JobStoriesTest {
   private final Story story = new Story("github");
 

@@ -20,7 +20,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A rule that takes quadratic time or recurses does not get through this history. */
+/** Computes a very large history, to catch rules that take quadratic time or recurse deeply. */
 @Tag("bulk")
 class LargeMonorepoTest {
   private static final int PULL_REQUESTS = Integer.getInteger("pullRequests", 20_000);

@@ -14,7 +14,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Pull request 1 has the head "h" on the branch "topic", and no event reports its merge. */
+/**
+ * Tests how merges are inferred when their event is lost. Pull request 1 has the head "h" on the
+ * branch "topic", and no event reports its merge.
+ */
 class LostMergeStoriesTest {
 
   @ParameterizedTest

@@ -7,7 +7,10 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** GitHub calls the reviewer noor NONE. Her approval counts if she is known to be a colleague. */
+/**
+ * Tests reviews by outsiders. GitHub reports the reviewer noor with the association NONE, so her
+ * approval counts only if she is known to be a colleague.
+ */
 class OutsidersTest {
 
   @ParameterizedTest

@@ -22,7 +22,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 
-/** Makes objects from so few ids and names that they often replace and refer to each other. */
+/**
+ * Generates random objects from a small pool of ids and names, so that they often replace and refer
+ * to each other.
+ */
 final class RandomOrganisation {
   static final Catalog CATALOG =
       TestCatalogs.parse(
@@ -219,7 +222,9 @@ final class RandomOrganisation {
         : Map.of("closed" + id, IssueTransition.closed(issue, at.plusSeconds(36_000)));
   }
 
-  /** A direct commit that closes an issue of another repository, and its tag. */
+  /**
+   * Returns a direct commit that closes an issue of a random repository, and a tag on that commit.
+   */
   private Map<String, ModelObject> push(long repoId, Instant at) {
     Origin origin = from("github");
     String sha = "%040x".formatted(events);
@@ -262,7 +267,7 @@ final class RandomOrganisation {
         repoId + tag, new Tag(origin, repoId, tag, sha, at));
   }
 
-  /** Events arrive a little out of order. */
+  /** Returns an origin with a slightly randomised version, so that events arrive out of order. */
   private Origin from(String source) {
     return new Origin("acme", source, "event-" + events, events + random.nextInt(30));
   }

@@ -26,8 +26,8 @@ import java.util.Set;
 import java.util.UUID;
 
 /**
- * Tells what a team did, as webhooks of GitHub or GitLab. Commits have short names such as "m1".
- * Each event happens an hour after the one before. Deployments are numbered from 1.
+ * Builds a test scenario as a sequence of GitHub or GitLab webhooks. Commits have short names such
+ * as "m1". Each event happens an hour after the one before. Deployments are numbered from 1.
  */
 final class Story {
 
@@ -61,7 +61,7 @@ final class Story {
     return map("id", sha(name), "parents", List.of(parents).stream().map(Story::sha).toList());
   }
 
-  /** Tells the following events in this repository. */
+  /** Switches to the given repository for the following events. */
   void in(long id, String name, String branch) {
     repoId = id;
     repository = name;
@@ -170,7 +170,10 @@ final class Story {
     }
   }
 
-  /** Squashes the new branch with the commit "hN" into the commit "mN". */
+  /**
+   * Pushes the commit "hN" to a new branch, and squash-merges it as the commit "mN", where N is the
+   * pull request's number.
+   */
   void squash(int number, String base, String path) {
     push("topic-" + number, commit("h" + number, "Work", path));
     merge(number, "topic-" + number, "h" + number, base, "m" + number);
@@ -181,7 +184,7 @@ final class Story {
     deploy(commit, defaultBranch, "production", "success");
   }
 
-  /** Reports the states within one second. */
+  /** Sends a deployment with the given states, all within the same second. */
   void deploy(String commit, String ref, String environment, String... states) {
     int id = ++deployments;
     String at = now.plus(Duration.ofHours(1)).toString();
@@ -245,7 +248,7 @@ final class Story {
     send("workflow_run", map("action", "completed", "workflow_run", run));
   }
 
-  /** Takes the last webhook back, as if its delivery had failed. */
+  /** Drops the last webhook, as if its delivery had failed. */
   void loseLastWebhook() {
     deliveries.remove(deliveries.size() - 1);
   }
@@ -296,12 +299,14 @@ final class Story {
         new DeploymentReport(origin, id, service, named, hash, "production", status, now, "", ""));
   }
 
-  /** Adds objects of another source, each only once. */
+  /** Adds objects that do not come from webhooks, such as those of an imported clone. */
   void add(List<ModelObject> others) {
     objects.addAll(others);
   }
 
-  /** Computes the rows, and checks that the reverse order and updates give the same. */
+  /**
+   * Computes the rows, and checks that reversed input and incremental updates yield the same rows.
+   */
   CaseRows rows(String yaml) {
     Catalog catalog = TestCatalogs.parse(yaml);
     List<ModelObject> all = new ArrayList<>(TestObjects.of(deliveries));

@@ -12,7 +12,10 @@ import dev.hookline.simulator.organisation.Webhook;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The rules see only webhooks. The simulator knows what each commit holds. They must agree. */
+/**
+ * Checks the delivery rules, which see only webhooks, against a simulator that knows what each
+ * commit really contains.
+ */
 class WaysOfShippingTest {
 
   private static final int SEEDS = 5;

@@ -15,7 +15,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Which issues a change is for, who assisted, and where it is live. */
+/**
+ * Tests which issues a change refers to, which AI assistant helped with it, and where it is live.
+ */
 class WhereStoriesTest {
 
   private static final String SERVICES =
@@ -136,7 +138,10 @@ class WhereStoriesTest {
     assertThat(live(story)).containsExactly(1L, 2L, 3L, 4L);
   }
 
-  /** Each m is the merge of a change. The hotfixes f1 and f2 follow m1 on a branch. */
+  /**
+   * In the deployments, mN is the merge commit of pull request N, and f1 and f2 are hotfixes on a
+   * branch from m1.
+   */
   @ParameterizedTest
   @CsvSource({
     "m1 m2 m1 m2 m1,       1",

@@ -6,9 +6,10 @@ import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 
 /**
- * Finds the week that splits the ranks of a series best. It is a pure function: the seed is fixed.
+ * A change-point test, which finds the week at which the values of a series most clearly shift. The
+ * result is deterministic, because the random seed is fixed.
  *
- * <p>The statistic is that of Pettitt, "A non-parametric approach to the change-point problem"
+ * <p>The rank statistic is that of Pettitt, "A non-parametric approach to the change-point problem"
  * (Applied Statistics 28, 1979), divided by its standard deviation. The p-value comes from
  * permuting whole weeks, because the items of a week share reviewers and deployments. Permuting
  * stops early where the p-value is large (Besag and Clifford, "Sequential Monte Carlo p-values",
@@ -16,7 +17,9 @@ import java.util.stream.IntStream;
  */
 final class ChangePoint {
 
-  /** With fewer weeks, even a perfect split is too likely by chance. */
+  /**
+   * Minimum number of weeks with data. With fewer, even a perfect split is too likely by chance.
+   */
   private static final int MIN_ACTIVE_WEEKS = 10;
 
   /** Minimum weeks and items on each side of a split. */
@@ -25,14 +28,17 @@ final class ChangePoint {
   private static final int MIN_ITEMS = 6;
   private static final int MIN_FAILURES = 5;
 
-  /** Permuting stops once this many permutations have split as well as the real order. */
+  /**
+   * The test stops early once this many permutations have scored at least as high as the real
+   * order.
+   */
   private static final int MAX_EXCEEDANCES = 100;
 
   private static final long SEED = 1979;
 
   private final int items;
 
-  // These have an element for each week with items. Empty weeks say nothing about the order.
+  // These arrays have one element per week with items. Empty weeks do not take part in the test.
   private final int[] weeks;
   private final int[] counts;
   private final double[] rankSums;
@@ -48,10 +54,10 @@ final class ChangePoint {
   }
 
   /**
-   * Tests a series.
+   * Returns the best split of a series with its p-value, or empty if there is too little data.
    *
-   * @param permutations the maximum number; the smallest p-value is its reciprocal
-   * @return empty if the series has too little data to tell
+   * @param permutations the maximum number of permutations; its reciprocal is the smallest possible
+   *     p-value
    */
   static Optional<Shift> test(Series series, int permutations) {
     ChangePoint point = new ChangePoint(series);
@@ -74,7 +80,10 @@ final class ChangePoint {
             series.value(week, Series.WEEKS)));
   }
 
-  /** A split after {@code position} weeks; 0 if no split has enough items on both sides. */
+  /**
+   * A split after {@code position} weeks. The position is 0 if no split has enough items on both
+   * sides.
+   */
   private record Split(int position, double score) {}
 
   private Split bestSplit(int[] order) {
@@ -120,7 +129,9 @@ final class ChangePoint {
     }
   }
 
-  /** Sums ranks that are centred on 0. Equal values get their average rank. */
+  /**
+   * Returns the sum of the values' ranks in {@code sorted}, centred on 0. Ties get their mean rank.
+   */
   private static double rankSum(double[] values, double[] sorted) {
     double sum = 0;
     for (double value : values) {

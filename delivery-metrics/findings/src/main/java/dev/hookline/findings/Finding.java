@@ -10,7 +10,9 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** A row of {@code v_findings}, which describes the components. */
+/**
+ * A shift, a stall, or a flaky or starved job. The {@code v_findings} view documents the fields.
+ */
 record Finding(
     String kind,
     Subject subject,
@@ -21,7 +23,9 @@ record Finding(
     Sentences sentences,
     Chart chart) {
 
-  /** Problems come first. Among them, the shifts of services lead, the most certain first. */
+  /**
+   * Sorts changes for the worse first, then findings about services, and then by ascending p-value.
+   */
   static final Comparator<Finding> BY_IMPORTANCE =
       Comparator.comparing((Finding finding) -> !finding.isWorse())
           .thenComparing(finding -> !finding.subject().kind().equals(Subject.SERVICE))
@@ -33,7 +37,7 @@ record Finding(
 
   record Sentences(String text, String stage, String detail) {}
 
-  /** Has a value for each Monday; NaN if its week has none. */
+  /** The weekly values of a finding's chart, with the Monday of each week. An empty week is NaN. */
   record Chart(List<String> mondays, List<Double> values) {}
 
   ObjectNode toJson() {

@@ -13,10 +13,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Reads what the findings of one organisation are made from. */
+/** Queries the data from which the findings of one organisation are computed. */
 final class FindingReader {
 
-  /** A job is judged by the running week and the four before it. Its chart has more weeks. */
+  /** The number of weeks by which a CI job is judged: the current week and the four before it. */
   private static final int JOB_WEEKS = 5;
 
   private static final int JOB_CHART_WEEKS = 10;
@@ -39,7 +39,10 @@ final class FindingReader {
         row -> teamOfService.put(row.service(), row.team()));
   }
 
-  /** Returns each service and team, and the organisation unless it has only one service. */
+  /**
+   * Returns the weekly series of each service and team. The organisation as a whole is included
+   * only if it has at least two services.
+   */
   List<SubjectHistory> histories() {
     Map<Subject, Map<Measure, Series>> subjects =
         new TreeMap<>(Comparator.comparing(Subject::kind).thenComparing(Subject::name));

@@ -13,27 +13,35 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Computes an organisation's findings once an hour, and whenever its history has changed, as after
- * an import or a recovery. Events of the last hour are not history, so live traffic causes no
- * further computation.
+ * Recomputes an organisation's findings once an hour, and also whenever its past events change, as
+ * after an import or a recovery. Events of the last hour do not count as past events, so live
+ * traffic causes no extra computation.
  *
- * <p>Half of a history can look like a shift. So a computation waits until the history has stopped
- * changing, and until the facts include it. Not thread-safe.
+ * <p>A half-imported history can look like a shift, so a computation waits until the number of past
+ * events has stopped changing and the facts include them. Not thread-safe.
  */
 public final class FindingScheduler {
 
-  /** How often to call {@link #updateDue}. A history must stay the same for this long. */
+  /**
+   * How often to call {@link #updateDue}. The number of past events must be stable for this long.
+   */
   public static final Duration POLL_INTERVAL = Duration.ofSeconds(10);
 
-  /** A history that keeps changing holds up a computation for this long. */
+  /** Maximum delay of findings while a backfill is running. */
   private static final Duration MAX_DELAY = Duration.ofMinutes(10);
 
-  /** Each computation takes a token, which bounds the cost of a trickle of late events. */
+  /**
+   * The refill interval of each organisation's token bucket. A computation takes one token, which
+   * limits the cost of a steady trickle of late events.
+   */
   private static final Duration TIME_PER_TOKEN = Duration.ofMinutes(2);
 
   private static final int MAX_TOKENS = 5;
 
-  /** One event of a clone holds commits of any age, so each counts as history. */
+  /**
+   * Selects the organisations whose findings are due. All events imported from a git clone count as
+   * past events, because they contain commits of any age.
+   */
   private static final Sql DUE =
       Sql.of(
           """
@@ -53,9 +61,9 @@ public final class FindingScheduler {
   private record Due(String org, long pastEvents) {}
 
   /**
-   * A computation that waits.
+   * A computation that is due, but waits for the facts or for a token.
    *
-   * @param countedAt the facts include the past events once they include this time
+   * @param countedAt when {@code pastEvents} was counted; the facts must be current up to this time
    */
   private record Pending(Instant dueSince, long pastEvents, Instant countedAt) {}
 
@@ -64,16 +72,16 @@ public final class FindingScheduler {
   private final Map<String, Instant> tokensFullAt = new HashMap<>();
   private Instant polledAt = Instant.EPOCH;
 
-  /** Creates a scheduler. It needs no state from an earlier one. */
+  /** Creates a scheduler, which needs no state from an earlier process. */
   public FindingScheduler(ClickHouseClient writer) {
     this.writer = writer;
   }
 
   /**
-   * Returns the organisations whose findings the worker has yet to compute, each with its number of
-   * past events. The analyst's client is enough.
+   * Returns the organisations whose findings are due, each with its number of past events. It needs
+   * only the read-only analyst user.
    *
-   * @param now on ClickHouse's clock
+   * @param now the current time on ClickHouse's clock
    */
   public static Map<String, Long> due(ClickHouseClient clickHouse, Instant now) {
     Map<String, Long> due = new TreeMap<>();
@@ -86,11 +94,15 @@ public final class FindingScheduler {
     updateDue(new FactProgress(writer).read());
   }
 
-  /** Like {@link #updateDue()}, with the time and the progress of a reading. */
+  /**
+   * Like {@link #updateDue()}, but takes the current time and the watermarks from the given
+   * reading.
+   */
   public void updateDue(FactProgress.Reading facts) {
     Instant now = facts.now();
     if (now.isBefore(polledAt)) {
-      // The clock was set back, so these waits would last until it has caught up.
+      // The clock was set back. Forget the stored times, which would otherwise delay the findings
+      // until the clock has caught up.
       pending.clear();
       tokensFullAt.clear();
     }
@@ -119,7 +131,10 @@ public final class FindingScheduler {
     }
   }
 
-  /** Starts the wait again if the history has changed, unless it has taken too long already. */
+  /**
+   * Returns the organisation's pending computation. Its wait restarts if the number of past events
+   * has changed, unless it has already waited for {@link #MAX_DELAY}.
+   */
   private Pending track(String org, long pastEvents, Instant now) {
     return pending.merge(
         org,

@@ -3,7 +3,7 @@ package dev.hookline.findings;
 import dev.hookline.clients.Numbers;
 import java.util.Arrays;
 
-/** What the items of a {@link Series} are. series.sql selects most of them by their names. */
+/** The quantity that a {@link Series} measures. series.sql refers to most constants by name. */
 enum Measure {
   LEAD_TIME(Unit.SECONDS),
   CODING(Unit.SECONDS),
@@ -12,19 +12,19 @@ enum Measure {
   DEPLOY(Unit.SECONDS),
   /** The wait for the first review, in working time. */
   FIRST_REVIEW(Unit.SECONDS),
-  /** An item for each deployment: 1 if it failed, and otherwise 0. */
+  /** One item per deployment, which is 1 if the deployment failed and 0 otherwise. */
   FAILED(Unit.SHARE),
-  /** An item for each week: its number of deployments. */
+  /** One item per week, which is the number of deployments in that week. */
   DEPLOYMENTS(Unit.COUNT),
-  /** An item for each week: its number of merged changes. */
+  /** One item per week, which is the number of changes merged in that week. */
   MERGES(Unit.COUNT),
-  /** An item for each reviewer of a pull request: a number that stands for the person. */
+  /** One item per reviewer of a pull request, which is a numeric id of the person. */
   REVIEWER(Unit.SHARE),
-  /** An item for each deployment and merged change: a number that stands for its service. */
+  /** One item per deployment and per merged change, which is a numeric id of its service. */
   SERVICE(Unit.SHARE),
   /** The changed lines of a merged pull request. */
   SIZE(Unit.LINES),
-  /** An item for each week: the median of its CI runs. */
+  /** One item per week, which is the median duration of that week's CI runs. */
   RUN_TIME(Unit.SECONDS),
   QUEUE_TIME(Unit.SECONDS);
 

@@ -9,10 +9,10 @@ import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /**
- * The items of one measure in the last {@link #WEEKS} weeks. An item belongs to the week in which
- * it ends.
+ * The observed values ("items") of one measure in the last {@link #WEEKS} weeks, such as the lead
+ * time of each change. An item belongs to the week in which it ends.
  *
- * @param weeks the items of each week, oldest week first; the last week is still running
+ * @param weeks the items of each week, oldest week first; the last week is still running /
  */
 record Series(Measure measure, List<double[]> weeks) {
 
@@ -23,7 +23,7 @@ record Series(Measure measure, List<double[]> weeks) {
     return new Series(measure, new ArrayList<>(Collections.nCopies(WEEKS, new double[0])));
   }
 
-  /** Returns the items from the week {@code from} until before the week {@code to}. */
+  /** Returns the items of the weeks from {@code from} (inclusive) to {@code to} (exclusive). */
   double[] items(int from, int to) {
     return weeks.subList(from, to).stream().flatMapToDouble(Arrays::stream).toArray();
   }
@@ -32,12 +32,12 @@ record Series(Measure measure, List<double[]> weeks) {
     return items(0, WEEKS);
   }
 
-  /** Returns the median or mean of the same weeks as {@link #items(int, int)}; NaN if empty. */
+  /** Returns the median or mean of {@link #items(int, int)}, or NaN if there are no items. */
   double value(int from, int to) {
     return measure.summarize(items(from, to));
   }
 
-  /** Returns the weeks that have an item, ascending. */
+  /** Returns the indexes of the weeks that have items, in ascending order. */
   int[] activeWeeks() {
     return IntStream.range(0, WEEKS).filter(week -> weeks.get(week).length > 0).toArray();
   }
@@ -47,7 +47,10 @@ record Series(Measure measure, List<double[]> weeks) {
         measure, weeks.stream().map(week -> Arrays.stream(week).map(function).toArray()).toList());
   }
 
-  /** Returns the number of items in each week that is known. The other weeks stay empty. */
+  /**
+   * Returns a series whose only item per week is the number of items in this series. Weeks that
+   * {@code isKnown} rejects stay empty.
+   */
   Series count(IntPredicate isKnown) {
     return new Series(
         measure,

@@ -1,18 +1,21 @@
 package dev.hookline.findings;
 
 /**
- * The week that splits a series best. {@link ShiftDetector} decides whether it is a finding.
+ * The most likely change point of a series. {@link ShiftDetector} decides whether it is a finding.
  *
  * @param week index of the first week after the split
  * @param pValue the share of shuffled series that split at least as well
  * @param previous the median or mean before that week
- * @param current the same from that week on
+ * @param current the median or mean from that week on
  */
 record Shift(Series series, int week, double pValue, double previous, double current) {
 
   private static final double MIN_RATIO = 1.5;
 
-  /** A wait that doubles from one minute to two matters to nobody. */
+  /**
+   * The difference that a shift of a duration must exceed. A wait that doubles from one minute to
+   * two is not worth reporting.
+   */
   private static final double MIN_SECONDS = 300;
 
   boolean hasGrown() {
@@ -24,7 +27,9 @@ record Shift(Series series, int week, double pValue, double previous, double cur
     return isFarFromPrevious(current);
   }
 
-  /** Returns whether a value is far from the previous one, in the direction of this shift. */
+  /**
+   * Returns whether a value differs enough from {@code previous}, in the direction of this shift.
+   */
   boolean isFarFromPrevious(double value) {
     double high = hasGrown() ? value : previous;
     double low = hasGrown() ? previous : value;

@@ -20,14 +20,17 @@ final class ShiftDetector {
   private static final double FALSE_DISCOVERY_RATE = 0.1;
   private static final int PERMUTATIONS_PER_SERIES = 100;
 
-  /** A smaller p-value rests on fewer than ten of the first permutations. */
+  /**
+   * A p-value below this limit is imprecise, because it rests on fewer than ten permutations of the
+   * first pass.
+   */
   private static final double IMPRECISE_P_VALUE = 10.0 / MIN_PERMUTATIONS;
 
   /**
-   * The outcome for each key of the input.
+   * The result of testing all series, by the keys of the input map.
    *
    * @param tested the best split of each series that has enough data
-   * @param maxPValue the limit that keeps the false discovery rate
+   * @param maxPValue the largest significant p-value, given the false discovery rate
    */
   record Result<K>(Map<K, Shift> tested, double maxPValue) {
 
@@ -56,8 +59,9 @@ final class ShiftDetector {
   }
 
   /**
-   * Among many series, a single shift needs a very small p-value. The limit rises with the number
-   * of shifts, so they can share the further permutations.
+   * Tests the series with imprecise p-values again, with more permutations. Among many series, a
+   * single shift needs a very small p-value to be significant. The limit rises with the number of
+   * shifts, so the extra permutations are divided among them.
    */
   private static <K> void refineSmallPValues(Map<K, Shift> tested) {
     int imprecise = (int) tested.values().stream().filter(ShiftDetector::isImprecise).count();

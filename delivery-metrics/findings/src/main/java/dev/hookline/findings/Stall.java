@@ -8,32 +8,38 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * A service with changes that wait. Only finished changes have a lead time, so no shift shows that
- * it has stopped deploying. The times are in seconds since 1970.
+ * Decides whether a service with undeployed changes has stopped deploying. The shift test cannot
+ * see this, because only deployed changes have a lead time. All times are in epoch seconds.
  *
- * @param deployments its deployments in the 26 weeks up to its last one, ascending
- * @param waiting the number of merged changes that it has not deployed
- * @param oldestMerge when the first of them was merged
- * @param knownUntil until when a deployment would be known
+ * @param deployments the times of the service's deployments in the 26 weeks up to its last one,
+ *     ascending
+ * @param waiting the number of merged changes that are not deployed
+ * @param oldestMerge when the oldest waiting change was merged
+ * @param knownUntil the time up to which all deployments are known
  */
 record Stall(Subject service, long[] deployments, long waiting, long oldestMerge, long knownUntil) {
 
   private static final int MIN_GAPS = 5;
   private static final int MIN_RATIO_TO_MEDIAN = 3;
 
-  /** A gap that is only a little longer than the longest earlier gap usually ends within days. */
+  /**
+   * Minimum ratio of the current gap to the longest earlier gap. A gap that is only a little longer
+   * usually ends within days.
+   */
   private static final double MIN_RATIO_TO_LONGEST = 1.5;
 
-  /** A burst of deployments, such as around a launch, is not a habit. */
+  /**
+   * Minimum time span of the deployments, so that a burst around a launch is not taken as the norm.
+   */
   private static final long MIN_HISTORY_SECONDS = Duration.ofDays(14).toSeconds();
 
-  /** A long weekend is no stall, even if it is the first that the service has seen. */
+  /** Minimum gap of a stall, so that a service's first long weekend is not reported. */
   private static final long MIN_GAP_SECONDS = Duration.ofDays(4).toSeconds();
 
   /**
-   * Returns a finding if the running gap is far longer than the longest and the median gap. A
-   * change must have waited for longer than the median: a quiet service is not stalled by its next
-   * merge.
+   * Returns a finding if the time since the last deployment is far longer than both the longest and
+   * the median gap between deployments. A change must also have waited longer than the median gap,
+   * so that a quiet service does not count as stalled as soon as something is merged.
    */
   Optional<Finding> finding(Weeks weeks) {
     if (deployments.length <= MIN_GAPS

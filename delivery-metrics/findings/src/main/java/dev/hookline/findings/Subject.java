@@ -3,11 +3,11 @@ package dev.hookline.findings;
 import java.util.List;
 
 /**
- * What a finding is about. The components are columns of {@code v_findings}.
+ * The service, team, repository or organisation that a finding is about.
  *
  * @param kind organisation, service, team or repository
- * @param services the services under whose filter its findings show
- * @param teams the same for teams
+ * @param services the values of the service filter under which the subject's findings are shown
+ * @param teams the values of the team filter under which they are shown
  */
 record Subject(String kind, String name, List<String> services, List<String> teams, long repoId) {
 
@@ -15,14 +15,14 @@ record Subject(String kind, String name, List<String> services, List<String> tea
   static final String SERVICE = "service";
   static final String TEAM = "team";
 
-  /** Returns whether this is a service, and the other is its team or the organisation. */
+  /** Returns whether this is a service that belongs to the given team or organisation. */
   boolean isServiceOf(Subject owner) {
     return kind.equals(SERVICE)
         && (owner.kind.equals(ORGANISATION)
             || (owner.kind.equals(TEAM) && teams.contains(owner.name)));
   }
 
-  /** Returns the name as a sentence uses it. */
+  /** Returns the name for use in a sentence, such as "team payments". */
   String label() {
     return kind.equals(TEAM) ? "team " + name : name;
   }

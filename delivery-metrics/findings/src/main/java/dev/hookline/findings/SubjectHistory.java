@@ -6,19 +6,22 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The last weeks of a service, a team or the organisation.
+ * The weekly series of a service, a team or the organisation.
  *
- * @param measured the series of series.sql. Here a count still has an item for each change or
- *     deployment
+ * @param measured the series as series.sql returns them, in which the counting measures still have
+ *     one item per change or deployment
  * @param silentWeeks the weeks in which the organisation has no event about code or deployments,
- *     and that no clone covers
+ *     and that no imported clone covers
  */
 record SubjectHistory(Subject subject, Map<Measure, Series> measured, Set<Integer> silentWeeks) {
 
-  /** This share of the work can move a median or a count far enough to look like a shift. */
+  /**
+   * Maximum share of the work that may come from services active on only one side of a split. A
+   * larger share can move a median or a count far enough to look like a shift.
+   */
   private static final double MAX_SHARE_OF_OTHER_SERVICES = 0.2;
 
-  /** A split can miss the week in which a service begins or ends by this many weeks. */
+  /** The number of weeks by which a split may miss the week in which a service starts or ends. */
   private static final int MARGIN_WEEKS = 2;
 
   Series series(Measure measure) {
@@ -30,9 +33,9 @@ record SubjectHistory(Subject subject, Map<Measure, Series> measured, Set<Intege
   }
 
   /**
-   * Counts items by week. A week without items is a 0 only if it is known: after the first item,
-   * before the last merge or deployment, and not in a silent week. Otherwise a new webhook, a
-   * broken one or an old clone would look like a shift.
+   * Returns the number of items per week. Only weeks with complete data get a count: those after
+   * the first item and before the last merge or deployment, except silent weeks. Otherwise a new
+   * webhook, a broken webhook or an old clone would look like a shift.
    */
   private Series count(Measure measure) {
     int first = Arrays.stream(items(measure).activeWeeks()).min().orElse(Series.WEEKS);
@@ -45,8 +48,8 @@ record SubjectHistory(Subject subject, Map<Measure, Series> measured, Set<Intege
   }
 
   /**
-   * Returns whether the weeks before and from a week are about the same services. If they are not,
-   * connecting or retiring a repository would look like a shift of its team.
+   * Returns whether mostly the same services are active before and after the given week. If they
+   * are not, connecting or retiring a repository would look like a shift of its team.
    */
   boolean hasSameServicesAround(int week) {
     Series services = items(Measure.SERVICE);

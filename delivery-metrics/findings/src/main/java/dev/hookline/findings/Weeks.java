@@ -12,8 +12,8 @@ import java.util.Locale;
 import java.util.stream.IntStream;
 
 /**
- * The {@link Series#WEEKS} weeks of an organisation that end with the running one. A week starts on
- * Monday in the catalog's time zone, and the oldest has the index 0.
+ * The calendar of the {@link Series#WEEKS} weeks that are tested, of which the last is the current
+ * week. Weeks start on Monday in the catalog's time zone, and the oldest has index 0.
  */
 record Weeks(String org, Instant now, ZoneId zone) {
 
@@ -29,18 +29,23 @@ record Weeks(String org, Instant now, ZoneId zone) {
     return monday(week).atStartOfDay(zone).toInstant();
   }
 
-  /** Returns the Mondays from this week on, as ISO dates. */
+  /** Returns the Mondays of the given week and all later weeks, as ISO dates. */
   List<String> mondaysFrom(int week) {
     return IntStream.range(week, Series.WEEKS).mapToObj(i -> monday(i).toString()).toList();
   }
 
-  /** Formats a day, such as {@code 12 October}. A day before these weeks also has its year. */
+  /**
+   * Formats a day, such as {@code 12 October}. The year is added for a day before the first week.
+   */
   String day(Instant time) {
     LocalDate day = LocalDate.ofInstant(time, zone);
     return DAY.format(day) + (day.isBefore(monday(0)) ? " " + day.getYear() : "");
   }
 
-  /** Returns the query in a file of this package, with org, tz, now, and from as given. */
+  /**
+   * Loads a query from this package's resources, and binds its parameters {@code org}, {@code tz},
+   * {@code now}, and {@code from}, which is the start of the given week.
+   */
   Sql query(String file, int fromWeek) {
     return Sql.of(new SqlFiles(Weeks.class, "dev/hookline/findings").read(file))
         .bind("org", org)

@@ -17,8 +17,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Measures how often the method is wrong, and prints the rates that
- * delivery-metrics/docs/findings.md has.
+ * Measures the error rates of the shift test, and prints them for
+ * delivery-metrics/docs/findings.md.
  */
 @Tag("bulk")
 class ErrorRatesTest {
@@ -85,7 +85,10 @@ class ErrorRatesTest {
     assertThat(found).isGreaterThanOrEqualTo(75);
   }
 
-  /** Simulates 12 services in 4 teams. The factor applies to the lead time of the service 2. */
+  /**
+   * Simulates 12 services in 4 teams, and returns the findings. The lead time of service 2 shifts
+   * by the factor.
+   */
   private List<Finding> findings(int factor) {
     List<SubjectHistory> services = new ArrayList<>();
     for (int i = 0; i < 12; i++) {
@@ -99,7 +102,7 @@ class ErrorRatesTest {
     return new ShiftFindings(all, Histories.WEEKS).findings;
   }
 
-  /** Every second change is deployed alone, and a tenth of the deployments fail. */
+  /** Simulates a service with one deployment for every second change, of which a tenth fail. */
   private SubjectHistory service(String name, int perWeek, int factor) {
     Series leadTime = durations.sample(Measure.LEAD_TIME, perWeek, factor);
     Series failed =

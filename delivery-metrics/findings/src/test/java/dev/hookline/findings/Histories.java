@@ -10,10 +10,10 @@ import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
-/** Builds the inputs of the method. */
+/** Builds series and histories for the tests of findings. */
 final class Histories {
 
-  /** The week 16 starts on 19 October. */
+  /** The weeks that the tests use. Week 16 starts on 19 October. */
   static final Weeks WEEKS =
       new Weeks("acme", Instant.parse("2026-12-23T12:00:00Z"), ZoneId.of("Europe/Berlin"));
 

@@ -15,9 +15,9 @@ import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 
 /**
- * Samples series.json.gz: 34,859 durations from a commit's author date to its merge, in the git
- * histories of Rails, Prometheus, curl and secp256k1. Each is its end and its length, in seconds,
- * sorted by its end.
+ * Samples real lead times from series.json.gz, which has 34,859 durations from a commit's author
+ * date to its merge, taken from the git histories of Rails, Prometheus, curl and secp256k1. Each
+ * entry is an end time and a length in seconds, and the entries are sorted by end time.
  */
 final class RealDurations {
 
@@ -40,8 +40,8 @@ final class RealDurations {
   }
 
   /**
-   * Returns half a year of one repository, thinned to a rate. Its weeks are shuffled, so nothing
-   * changes in it. Then the last ten weeks are multiplied by the factor.
+   * Returns half a year of one repository, thinned to {@code perWeek} items. The weeks are shuffled
+   * to remove any real shift, and the last ten are then multiplied by the factor.
    */
   Series sample(Measure measure, int perWeek, int factor) {
     while (true) {

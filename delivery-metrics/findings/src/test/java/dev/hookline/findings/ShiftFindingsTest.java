@@ -66,7 +66,7 @@ class ShiftFindingsTest {
     assertThat(verdicts(Series.empty(Measure.LEAD_TIME))).containsOnly("too little data");
     assertThat(verdicts(series(Measure.LEAD_TIME, week -> copies(week == 3 ? 1 : 0, DAY))))
         .containsOnly("too little data");
-    // Hundreds of changes in four releases are four observations.
+    // Hundreds of changes in four releases are only four independent observations.
     assertThat(verdicts(series(Measure.LEAD_TIME, w -> copies(w % 7 == 0 ? 200 : 0, w * DAY))))
         .containsOnly("too little data");
   }

@@ -10,12 +10,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The outcome of a connection's last scheduled import. Without it, the next one is due at once.
+ * The outcome of a connection's last scheduled import. If there is none, an import is due at once.
  *
- * @param startedAt by this machine's clock
+ * @param startedAt when the import started, by the local clock
  * @param until events before this time were imported
- * @param sent the number of events that were missing
- * @param skipped describes what was skipped
+ * @param sent the number of missing events that were sent
+ * @param skipped a summary of what was skipped, if anything
  */
 public record ImportCheckpoint(
     Instant startedAt, Instant until, int sent, Optional<String> skipped) {

@@ -18,16 +18,17 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Runs the steps of an import. It sends the events that ClickHouse lacks, so the job must first
- * have written every accepted event.
+ * Runs the steps of an import, and sends the events that are not in ClickHouse to the gateway. The
+ * caller must first wait until the job has written all accepted events, or those would look
+ * missing.
  */
 public final class Importer {
 
   private static final int MAX_SKIPPED = 1_000;
 
   /**
-   * Each import reads this much of the previous one again, because a provider may list an object
-   * late.
+   * How far an import reads back into the period of the previous import, because a provider may
+   * list an object late.
    */
   private static final Duration OVERLAP = Duration.ofHours(1);
 
@@ -68,15 +69,18 @@ public final class Importer {
   /**
    * The result of an import.
    *
-   * @param sent events that were missing
-   * @param present events that were already stored
+   * @param sent the number of missing events that were sent
+   * @param present the number of events that were already stored
    * @param until the cutoff time; later events were not imported
-   * @param skipped the steps and objects that failed, each with its reason, also those before a
-   *     kill; at most 1,000
+   * @param skipped the steps and objects that failed, each with its reason, including those of an
+   *     interrupted run that this import resumed; at most 1,000
    */
   public record Result(long sent, long present, Instant until, List<String> skipped) {}
 
-  /** Returns the time from which a new import of this plan leaves the events to webhooks. */
+  /**
+   * Returns the cutoff time of a new import. Later events are not imported, because their webhooks
+   * may still arrive.
+   */
   public Instant cutoff(ImportPlan plan) {
     return KnownEvents.importableUntil(clickHouse, org, plan);
   }
@@ -137,7 +141,10 @@ public final class Importer {
     return new Result(events.sent(), events.present(), until, skipped);
   }
 
-  /** Ends the import if the provider is down. A repository that always fails is only skipped. */
+  /**
+   * Throws if the provider is down, which ends the import. If it is up, the failure is specific to
+   * one step, and only that step is skipped.
+   */
   private static void requireProviderUp(ImportPlan plan) {
     try {
       plan.ping().run();
@@ -146,7 +153,7 @@ public final class Importer {
     }
   }
 
-  /** Makes the next run read everything again. A full import that was killed still resumes. */
+  /** Makes the next run read everything again. An interrupted full import is still resumed. */
   public void forgetLastImport() throws IOException {
     if (Files.exists(lastImportFile())) {
       Files.deleteIfExists(journalFile);

@@ -13,7 +13,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The keys of the events that an organisation has from one provider, as numbers. */
+/**
+ * The keys of an organisation's events from one provider, which tell whether an imported event is
+ * already stored. Each key is kept as a 64-bit number.
+ */
 final class KnownEvents {
   private static final String STORED_KEYS =
       """
@@ -26,8 +29,9 @@ final class KnownEvents {
       GROUP BY org""";
 
   /**
-   * Even a dropped reject can be replayed until its payload expires. Rejects with the two excluded
-   * reasons already have a row.
+   * Selects the rejected events that can still be replayed, which the import must not send again.
+   * That includes dropped rejects until their payload expires. Rejects with the two excluded
+   * reasons already have a row in {@code normalized_events}.
    */
   private static final String REPLAYABLE_REJECTS =
       """
@@ -44,7 +48,7 @@ final class KnownEvents {
 
   private long stored;
 
-  /** Reads the keys of all events. */
+  /** Reads the keys of all stored events and replayable rejects. */
   static KnownEvents all(ClickHouseClient clickHouse, String org, EventKeyReader keys) {
     Map<String, String> parameters =
         Map.of("org", org, "source", keys.source(), "imported", EventKey.PREFIX);
@@ -70,7 +74,7 @@ final class KnownEvents {
     }
   }
 
-  /** Adds a key, and returns whether its event is missing. */
+  /** Records the key of an imported event, and returns whether the event is missing. */
   boolean add(EventKey key) {
     return matcher.add(key);
   }
@@ -84,7 +88,7 @@ final class KnownEvents {
     return matcher.isStored(key);
   }
 
-  /** Returns how many different keys were added. */
+  /** Returns the number of distinct keys that were passed to {@link #add}. */
   int added() {
     return matcher.added();
   }
@@ -94,8 +98,8 @@ final class KnownEvents {
   }
 
   /**
-   * Returns the time from which events are left to webhooks, because their deliveries may still
-   * arrive.
+   * Returns the cutoff time of an import. Later events are not imported, because their webhooks may
+   * still arrive.
    */
   static Instant importableUntil(ClickHouseClient clickHouse, String org, ImportPlan plan) {
     Sql query =

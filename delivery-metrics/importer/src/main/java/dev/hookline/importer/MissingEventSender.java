@@ -62,7 +62,7 @@ public final class MissingEventSender {
   }
 
   /**
-   * Returns whether this event was stored before the import began. Use it only for an event that
+   * Returns whether the event was stored before the import began. Use it only for an event that
    * cannot occur twice.
    */
   public boolean isStored(String eventType, JsonNode payload) {
@@ -70,8 +70,8 @@ public final class MissingEventSender {
   }
 
   /**
-   * Returns whether an earlier import sent this event. That import then also sent the events that
-   * it emitted earlier.
+   * Returns whether an earlier import sent the event. If so, that import also sent all events that
+   * it emitted before this one.
    */
   public boolean wasImported(String eventType, JsonNode payload) {
     return known.wasImported(keyOf(eventType, payload.toString()));
@@ -86,7 +86,7 @@ public final class MissingEventSender {
     return found.get(0);
   }
 
-  /** Returns the time from which events are left out. */
+  /** Returns the cutoff time. Events at or after it are not sent. */
   public Instant until() {
     return until;
   }

@@ -5,7 +5,10 @@ import dev.hookline.reconciler.api.ApiException;
 import java.time.Instant;
 import java.util.function.Consumer;
 
-/** One execution of a step: what it has to read, and which objects it could not read. */
+/**
+ * The state of one running import step: the period that it has to read, and the objects that it
+ * could not read.
+ */
 public final class StepRun {
   private static final int MAX_CONSECUTIVE_FAILURES = 3;
 
@@ -34,10 +37,11 @@ public final class StepRun {
   }
 
   /**
-   * Imports one object. If that fails, the object is reported and the step continues.
+   * Imports one object. If that fails, the object is reported as skipped and the step continues.
    *
-   * @param object such as {@code issue 12}
-   * @throws ApiException if several objects in a row fail, so that the provider seems to be down
+   * @param object describes the object, such as {@code issue 12}
+   * @throws ApiException after several transient failures in a row, which suggest that the provider
+   *     is down
    */
   public void attempt(String object, Runnable work) {
     try {
@@ -52,7 +56,7 @@ public final class StepRun {
     }
   }
 
-  /** Reports something that cannot be read. */
+  /** Reports an object that cannot be read as skipped. */
   public void skip(String object, String reason) {
     skipped.accept(object + ": " + reason);
   }
@@ -62,7 +66,9 @@ public final class StepRun {
     complete = false;
   }
 
-  /** Returns whether the next import need not read the same period again. */
+  /**
+   * Returns whether the step had no transient failure, so that the next import can start after it.
+   */
   public boolean isComplete() {
     return complete;
   }

@@ -45,7 +45,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Compares GitLab's webhooks with its import. Each history reaches several organisations. */
+/**
+ * Tests that an import from GitLab gives the same results as its webhooks. Each history is fed to
+ * several organisations in different ways.
+ */
 class GitLabImportIT {
   @RegisterExtension
   static final ServersExtension STACK = ServersExtension.with(ServerType.CLICKHOUSE);
@@ -70,8 +73,9 @@ class GitLabImportIT {
   }
 
   /**
-   * Fills the organisations hooked (webhooks), imported (an import), repeated (an import after each
-   * half), mixed (webhooks with gaps, then an import) and resent (an import, then all webhooks).
+   * Feeds a history to five organisations: hooked (webhooks), imported (one import), repeated (an
+   * import after each half), mixed (webhooks with gaps, then an import) and resent (an import, then
+   * all webhooks).
    */
   private static void play(String name, String catalog, List<Webhook> history, int pageSize)
       throws IOException {
@@ -114,7 +118,10 @@ class GitLabImportIT {
     return result.sent();
   }
 
-  /** Has what the ways of shipping lack: a draft, reviews, CI, a release and issues. */
+  /**
+   * Returns a history with what the simulated ways of shipping lack: a draft, reviews, CI, a
+   * release and issues.
+   */
   private static List<Webhook> workingDay() {
     List<Webhook> history = new ArrayList<>();
     SimulatedOrganisation acme = new SimulatedOrganisation("acme", 1, history::add);

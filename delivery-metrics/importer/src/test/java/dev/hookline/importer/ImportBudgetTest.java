@@ -28,8 +28,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Counts the requests for a large organisation, and stores nothing. All repositories are alike, so
- * a few stand for 200. delivery-metrics/docs/import.md has the command for all of them.
+ * Counts the API requests of a large organisation's import, without storing anything. All
+ * repositories are alike, so a few stand in for 200. delivery-metrics/docs/import.md has the
+ * command for all 200.
  */
 @Tag("bulk")
 class ImportBudgetTest {
@@ -163,7 +164,9 @@ class ImportBudgetTest {
     assertThat(skipped).isEmpty();
   }
 
-  /** Generates the lists of a repository, newest first. Only one is kept at a time. */
+  /**
+   * Generates the API lists of a repository, newest first. Only one repository is kept in memory.
+   */
   private JsonNode repository(String name) {
     if (!current.containsKey(name)) {
       long repository = Long.parseLong(name.substring("acme/".length()));
@@ -194,7 +197,7 @@ class ImportBudgetTest {
     return current.get(name);
   }
 
-  /** Each is merged with two commits, and has four comments of each kind. */
+  /** Adds a merged pull request with two commits, and four comments of each kind. */
   private static void addPullRequest(ObjectNode lists, long repository, int i) {
     long id = repository * 10_000 + i;
     Instant at = at(i, 100);
@@ -263,7 +266,7 @@ class ImportBudgetTest {
     add(lists.withObjectProperty("statuses"), "" + id, item(1, at).put("state", "in_progress"));
   }
 
-  /** Every tenth deploys, and every fiftieth is a re-run of CI. */
+  /** Adds a workflow run. Every tenth run deploys, and every fiftieth is a re-run of CI. */
   private static void addRun(ObjectNode lists, long id, Instant at) {
     ObjectNode run =
         item(id, at).put("status", "completed").put("workflow_id", id % 10 == 0 ? 1 : 2);

@@ -83,13 +83,11 @@ class ImportCasesIT {
     }
   }
 
-  /**
-   * A case has a {@code query} and its right {@code rows}. If the import must skip something,
-   * {@code skipped} names it, or {@code skipsSeveral} is true.
-   */
   @ParameterizedTest
   @MethodSource("cases")
   void aCaseGivesItsRows(String name) throws IOException {
+    // Each case has a query and the expected rows. If the import must skip something, "skipped"
+    // names it, or "skipsSeveral" is true.
     JsonNode given = read(name);
     if (given.path("skipsSeveral").asBoolean()) {
       assertThat(SKIPPED.get(name))
@@ -110,7 +108,10 @@ class ImportCasesIT {
     return new ObjectMapper().readTree(CASES.resolve(name + ".json").toFile());
   }
 
-  /** A case with an {@code earlier} world was also imported a week before. */
+  /**
+   * Imports a case. If it has an {@code earlier} state of the API, that is imported first, as of a
+   * week before.
+   */
   private static void importCase(String name) throws IOException {
     JsonNode given = read(name);
     tables.applyCatalog(name, given.path("catalog"));
@@ -145,7 +146,7 @@ class ImportCasesIT {
         /* jobs= */ false);
   }
 
-  /** The history is imported at once, and in four parts as it happens. */
+  /** Imports a history twice: all at once, and in four parts as it unfolds. */
   private static void importHistory(Way way) throws IOException {
     Shipped shipped = way.simulate(Long.getLong("import.seed", 1));
     String name = way.name().toLowerCase(Locale.ROOT);

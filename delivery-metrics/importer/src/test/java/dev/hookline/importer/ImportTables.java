@@ -12,7 +12,10 @@ import java.time.Instant;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Adds imports, catalogs and facts to the tables, which may be those of a running stack. */
+/**
+ * Extends the test tables with imports, catalogs and facts. The tables may be those of a running
+ * stack.
+ */
 public final class ImportTables extends EventTables implements AutoCloseable {
   private final @Nullable RunningStack stack;
 
@@ -21,7 +24,9 @@ public final class ImportTables extends EventTables implements AutoCloseable {
     this.stack = null;
   }
 
-  /** The tables of a stack, filled through its gateway, Kafka and the job. */
+  /**
+   * Uses the tables of a running stack, which are filled through its gateway, Kafka and the job.
+   */
   ImportTables(RunningStack stack) throws IOException {
     super(stack.clickHouse("writer"), stack.clickHouse("analyst"));
     this.stack = stack;
@@ -52,7 +57,7 @@ public final class ImportTables extends EventTables implements AutoCloseable {
     }
   }
 
-  /** Does the worker's part. */
+  /** Computes the facts, or waits for the running stack's worker to do so. */
   void updateFacts() {
     flush();
     if (stack == null) {

@@ -38,9 +38,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * One history reaches three organisations: by webhooks, by an import, and by webhooks with gaps
- * that an import fills. delivery-metrics/docs/metrics-performance.md has the command for a large
- * history.
+ * Tests that one history gives the same metrics in three organisations, which get it by webhooks,
+ * by an import, and by webhooks with gaps that an import fills.
+ * delivery-metrics/docs/metrics-performance.md has the command for a large history.
  */
 class ImportedNumbersIT {
   @RegisterExtension
@@ -81,7 +81,8 @@ class ImportedNumbersIT {
                 return;
               }
               tables.add(EventTables.delivery("hooked", webhook), webhook.at());
-              // The API has no such event, so an import cannot fill that gap.
+              // Never drop a "synchronize" event, because the API has none with which an import
+              // could fill the gap.
               boolean synchronize = new String(webhook.body(), UTF_8).contains("\"synchronize\"");
               if (webhook.at().isAfter(END.minus(SPAN.dividedBy(2)))
                   && (random.nextInt(5) > 0 || synchronize)) {
@@ -89,7 +90,8 @@ class ImportedNumbersIT {
               }
             });
     if (home != null) {
-      // A membership starts at its receipt, which a gateway cannot backdate. So import the teams.
+      // Import the teams, because a membership from a webhook starts when it is received, and the
+      // gateway cannot backdate that.
       ImportPlan all =
           GitHubImport.plan(api.client(line -> {}), List.of(), Instant.EPOCH, /* jobs= */ false);
       ImportPlan teams =
@@ -162,7 +164,8 @@ class ImportedNumbersIT {
   @Test
   void panelsEqualThoseFromWebhooks() {
     PanelReader reader = new PanelReader(tables.analyst, PeopleVisibility.VISIBLE);
-    // A frequency counts from the first event, and an import has fewer kinds of events.
+    // A frequency is measured from the first event, which is later for an import because it has
+    // fewer kinds of events.
     String start =
         tables.lines("SELECT toUnixTimestamp(max(hour)) FROM internal_first_events").get(0);
     Instant from = Instant.ofEpochSecond(Long.parseLong(start));

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
-/** From webhooks that leave a guess, through the fake GitHub, to the facts. */
+/** Tests that ancestors fetched from the fake GitHub replace guesses in the facts. */
 class ParentFetcherIT extends SmallOrganisation {
   private final List<OutgoingDelivery> accepted = new ArrayList<>();
 
@@ -147,7 +147,10 @@ class ParentFetcherIT extends SmallOrganisation {
     assertThat(linkMethods()).hasSize(60).containsOnly("commit");
   }
 
-  /** The deployed commit follows the merge, but the webhook that says so is lost. */
+  /**
+   * Merges a pull request and deploys a later commit, but drops the push webhook that connects the
+   * two.
+   */
   private void mergeBeforeALostPush(SimulatedRepository repository, Instant at) {
     merge(repository, at);
     push(repository, at.plusSeconds(600));

@@ -11,7 +11,10 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** An imported event has an id of its own, so its redelivery would count twice. */
+/**
+ * Tests that reconciling does not redeliver an imported event, which would count twice because the
+ * import gives it a different id.
+ */
 class ReconcileAfterImportIT extends SmallOrganisation {
   @Test
   void anImportedEventIsNotRedelivered() throws IOException {
@@ -38,7 +41,7 @@ class ReconcileAfterImportIT extends SmallOrganisation {
     assertThat(reconcileAfter(11).redelivered()).isOne();
   }
 
-  /** A new event whose first attempt has this status. */
+  /** Creates an event whose first delivery attempt got the given HTTP status. */
   private Webhook deliver(int status, boolean stored) {
     shop.issue(ada, api.now(), "Bug");
     Webhook webhook = webhooks.get(webhooks.size() - 1);

@@ -23,7 +23,10 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** The stack that {@code hookline up} runs in a home. Its gateway must have {@link #SECRET}. */
+/**
+ * A client of the stack that {@code hookline up} runs in a data directory. The gateway must be
+ * configured with {@link #SECRET}.
+ */
 final class RunningStack {
   private static final Secret SECRET = new Secret("a-secret-for-the-comparison");
   private static final int MAX_IN_FLIGHT = 32;

@@ -25,14 +25,17 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** For each test a repository at the fake server, and an organisation of its own in real tables. */
+/**
+ * A base class that gives each test a repository on the fake server, and its own organisation in
+ * real tables.
+ */
 public abstract class SmallOrganisation {
   @RegisterExtension
   protected static final ServersExtension STACK = ServersExtension.with(ServerType.CLICKHOUSE);
 
   protected static ImportTables tables;
 
-  /** Its clock is seven minutes ahead. */
+  /** The fake API server, whose clock is seven minutes ahead. */
   protected final FakeHistoryServer api =
       new FakeHistoryServer(Instant.now().plusSeconds(420).truncatedTo(ChronoUnit.SECONDS));
 

@@ -13,7 +13,9 @@ import java.time.Duration;
 import java.util.UUID;
 import java.util.concurrent.locks.LockSupport;
 
-/** Posts to the source {@code custom-backend} of an organisation of its own. Thread-safe. */
+/**
+ * Posts events to the {@code custom-backend} source of the {@code bench} organisation. Thread-safe.
+ */
 final class BackendSender {
   private static final String TOKEN = UUID.randomUUID().toString();
 
@@ -23,7 +25,9 @@ final class BackendSender {
     this.url = installation.gateway().resolve("/webhooks/custom-backend/bench");
   }
 
-  /** Writes the settings of a gateway that has the organisation, and returns their file. */
+  /**
+   * Writes a gateway settings file that adds the {@code bench} organisation, and returns its path.
+   */
   static Path writeSettings(DataDirectory directory) throws IOException {
     return Files.writeString(
         directory.root().resolve("gateway.yaml"),
@@ -33,7 +37,9 @@ final class BackendSender {
             + "]}}\n");
   }
 
-  /** Repeats a request until it is stored, as a sender must. */
+  /**
+   * Posts a body, and retries once a second until the gateway accepts it, for up to ten attempts.
+   */
   void send(byte[] body) {
     for (int attempt = 1; post(body) != HttpURLConnection.HTTP_OK; attempt++) {
       if (attempt == 10) {
@@ -43,7 +49,10 @@ final class BackendSender {
     }
   }
 
-  /** The newer clients would take much of the CPU away from the stack. */
+  /**
+   * Posts a body once, and returns the HTTP status. It uses HttpURLConnection, because newer
+   * clients would take much CPU time away from the stack that is being measured.
+   */
   private int post(byte[] body) {
     try {
       HttpURLConnection request = (HttpURLConnection) url.toURL().openConnection();

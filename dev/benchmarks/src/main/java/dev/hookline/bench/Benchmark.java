@@ -26,8 +26,9 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /**
- * A benchmark that starts real processes with new data. Only their logs are kept. An application
- * adds a subclass through {@link java.util.ServiceLoader}.
+ * The base class of the {@code hookline bench} subcommands. A benchmark starts real processes in an
+ * empty data directory, and deletes the servers' data afterwards but keeps their logs. An
+ * application registers its own subclasses through {@link java.util.ServiceLoader}.
  */
 @Command(
     mixinStandardHelpOptions = true,
@@ -35,13 +36,13 @@ import picocli.CommandLine.Spec;
     footer = "%nExit code 0: all goals are met; 1: a goal is missed; 2: nothing was measured.")
 public abstract class Benchmark implements Callable<Integer> {
 
-  /** The checkout. */
+  /** The root directory of the checkout. */
   protected static final Path ROOT = Path.of(System.getProperty("hookline.root", "."));
 
   /** The built distribution. */
   protected static final Path DIST = ROOT.resolve("target/dist");
 
-  /** Collects the figures. */
+  /** The report to which the benchmark adds its measurements. */
   protected final Report report = new Report();
 
   @Spec private CommandSpec spec;
@@ -75,7 +76,7 @@ public abstract class Benchmark implements Callable<Integer> {
     spec.commandLine().getErr().println("bench: " + step);
   }
 
-  /** Validates the lower bound of an option. */
+  /** Fails if an option's value is below the minimum. */
   protected static void requireAtLeast(String option, long value, long min) {
     if (value < min) {
       throw HooklineException.error(option + " must be at least " + min + "; got " + value);
@@ -94,7 +95,8 @@ public abstract class Benchmark implements Callable<Integer> {
         new CliContext(System.getenv(), ROOT, DIST, directory.root(), System.err, System.err)
             .with(StackSettings.SYNC, Boolean.toString(sync))
             .with(StackSettings.OPEN_CONSOLE, "true")
-            .withDefault("HOOKLINE_WORKER_HEAP", "1g"); // the goal, and the heap in a container
+            // the memory goal, and the worker's heap in a container
+            .withDefault("HOOKLINE_WORKER_HEAP", "1g");
     return Supervisor.start(context, gatewaySettings, context.terminal(false)).requireJob();
   }
 
@@ -110,7 +112,7 @@ public abstract class Benchmark implements Callable<Integer> {
     report.add("one sync of the disk, median, ms", percentile(millis, 50));
   }
 
-  /** Returns the resident memory of a running process. */
+  /** Returns the resident memory of a running process in MiB. */
   protected static long residentMib(long pid) {
     try {
       String pages = Files.readString(Path.of("/proc/" + pid + "/statm")).split(" ", 3)[1];
@@ -120,12 +122,12 @@ public abstract class Benchmark implements Callable<Integer> {
     }
   }
 
-  /** Returns the seconds since a {@link System#nanoTime}. */
+  /** Returns the seconds that have elapsed since the given {@link System#nanoTime} value. */
   public static double secondsSince(long startNanos) {
     return (System.nanoTime() - startNanos) / 1e9;
   }
 
-  /** Returns the value that {@code percent} of the values are below. There must be a value. */
+  /** Returns the given percentile of the values, which must not be empty. */
   public static double percentile(Collection<Double> values, int percent) {
     return values.stream().sorted().toList().get(values.size() * percent / 100);
   }

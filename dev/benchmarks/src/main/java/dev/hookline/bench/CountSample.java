@@ -7,7 +7,10 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.awaitility.core.ConditionTimeoutException;
 
-/** A growing count, such as a table's rows, at a {@link System#nanoTime}. */
+/**
+ * A reading of a growing counter, such as a table's row count, with the {@link System#nanoTime} at
+ * which it was taken.
+ */
 public record CountSample(long count, long nanos) {
 
   private static final Duration STALL_TIMEOUT = Duration.ofMinutes(3);

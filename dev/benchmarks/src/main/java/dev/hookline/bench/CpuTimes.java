@@ -13,7 +13,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** The CPU time that some processes have used so far, in nanoseconds. */
+/**
+ * A snapshot of the CPU time in nanoseconds that a set of processes, and their JIT compiler
+ * threads, have used so far.
+ */
 public record CpuTimes(Map<ManagedService, Long> nanosByService, Map<Path, Long> nanosByCompiler) {
 
   /** Reads the times of running processes. */
@@ -24,7 +27,8 @@ public record CpuTimes(Map<ManagedService, Long> nanosByService, Map<Path, Long>
   }
 
   /**
-   * Returns the JIT compilers' share of the time that the processes have used since this reading.
+   * Returns the fraction of the processes' CPU time since this snapshot that went to JIT
+   * compilation.
    */
   double compilerShare() {
     double all =
@@ -56,7 +60,7 @@ public record CpuTimes(Map<ManagedService, Long> nanosByService, Map<Path, Long>
     return times;
   }
 
-  /** Reads the time of one running process. */
+  /** Returns the CPU time that a running process has used, in nanoseconds. */
   public static long nanos(long pid) {
     return ProcessHandle.of(pid)
         .flatMap(process -> process.info().totalCpuDuration())
@@ -65,7 +69,7 @@ public record CpuTimes(Map<ManagedService, Long> nanosByService, Map<Path, Long>
         .toNanos();
   }
 
-  /** Reports the time that each process has used per event since this reading. */
+  /** Adds to the report the CPU time per event that each process has used since this snapshot. */
   public void reportPerEvent(String variant, long events, Report report) {
     double total = 0;
     for (Map.Entry<ManagedService, Long> start : nanosByService.entrySet()) {

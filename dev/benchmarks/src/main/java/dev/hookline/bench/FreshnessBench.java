@@ -103,7 +103,10 @@ public final class FreshnessBench extends Benchmark {
     }
   }
 
-  /** Returns the seconds from each event's 2xx to its row. */
+  /**
+   * Sends the given number of events, and returns for each the seconds from the gateway's 2xx until
+   * its row was visible.
+   */
   private List<Double> sendAndAwait(int count, Sql visible) throws InterruptedException {
     List<Double> seconds = new ArrayList<>();
     Map<String, Long> acceptedNanosById = new HashMap<>();

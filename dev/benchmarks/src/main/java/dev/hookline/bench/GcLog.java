@@ -29,7 +29,7 @@ public record GcLog(Path file) {
 
   /**
    * Returns the largest heap use after a collection, in MiB; empty if there was none. It is an
-   * upper limit, because a young collection leaves garbage in the old generation.
+   * upper bound on the live data, because a young collection leaves garbage in the old generation.
    */
   public OptionalLong peakMebibytes() throws IOException {
     return HEAP_AFTER

@@ -7,25 +7,25 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** The figures of a benchmark, some of them with a goal. */
+/** Collects a benchmark's measurements, and checks those that have a goal against it. */
 public final class Report {
   private final List<Figure> figures = new ArrayList<>();
 
-  /** One figure. Without a goal, {@code goal} and {@code met} are null. */
+  /** One measurement. If it has no goal, {@code goal} and {@code met} are null. */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record Figure(String name, double value, @Nullable String goal, @Nullable Boolean met) {}
 
-  /** Adds a figure without a goal. The name ends with the unit. */
+  /** Adds a measurement without a goal. The name should end with the unit. */
   public void add(String name, double value) {
     figures.add(new Figure(name, value, null, null));
   }
 
-  /** Adds a figure with a lower limit. */
+  /** Adds a measurement that must be at least {@code goal}. */
   public void atLeast(String name, double value, double goal) {
     figures.add(new Figure(name, value, "at least " + format(goal), value >= goal));
   }
 
-  /** Adds a figure with an upper limit. */
+  /** Adds a measurement that must be at most {@code goal}. */
   public void atMost(String name, double value, double goal) {
     figures.add(new Figure(name, value, "at most " + format(goal), value <= goal));
   }

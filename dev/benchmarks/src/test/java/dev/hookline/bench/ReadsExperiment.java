@@ -52,7 +52,7 @@ class ReadsExperiment {
 
   private static final String KEY = "key: [id]\ndeletedBy: [deleted]\n";
 
-  /** Each object has ten events, which are spread over a year. */
+  /** Generates events so that each object has about ten, spread over a year. */
   private static final String EVENT =
       """
       WITH 'in_' || hex(sipHash64(intHash32(number) % intDiv({count:UInt32}, 10))) AS id,
@@ -113,7 +113,10 @@ class ReadsExperiment {
     assertThat(report.met()).as("all goals are met").isTrue();
   }
 
-  /** The rows go straight into the table, because filling 50 columns would take half an hour. */
+  /**
+   * Measures queries on a wide typed table. Its rows are inserted directly, because filling 50
+   * columns from payloads would take half an hour.
+   */
   private void compareQueries() throws IOException {
     List<String> others = IntStream.range(0, 46).mapToObj(i -> "c" + i).toList();
     create(
@@ -176,7 +179,10 @@ class ReadsExperiment {
     assertThat(analyst.text(year, "TSV")).isNotEqualTo(results.get(year));
   }
 
-  /** A single refresh is too short to stand out from the server's background work. */
+  /**
+   * Returns the median CPU time of a refresh after one late event. It measures several, because a
+   * single refresh is too short to stand out from the server's background work.
+   */
   private double refreshMillis(TableUpdater updater, Sql insert) {
     List<Double> millis = new ArrayList<>();
     for (int event = 0; event < LATE_EVENTS; event++) {
@@ -234,7 +240,9 @@ class ReadsExperiment {
             });
   }
 
-  /** Otherwise the merges of one step would count for the next. */
+  /**
+   * Waits until no merge is running, so that one step's merges are not counted in the next step.
+   */
   private void awaitMerges() {
     await()
         .atMost(TIMEOUT)

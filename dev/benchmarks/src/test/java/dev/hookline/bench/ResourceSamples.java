@@ -16,8 +16,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Appends what a stack holds to {@code samples.tsv} in its data directory: the round, a name and a
- * value.
+ * Appends measurements of a stack's resource use to {@code samples.tsv} in its data directory. Each
+ * line has the round, a name and a value.
  */
 record ResourceSamples(Path home) {
   private static final Set<String> WITHOUT_JAVA_HEAP = Set.of("clickhouse", "redis", "postgres");
@@ -53,7 +53,7 @@ record ResourceSamples(Path home) {
     add(round, name + ": open files", status.resolveSibling("fd").toFile().list().length);
     add(round, name + ": written so far, kB", writtenBytes(pid) / 1000);
     if (!WITHOUT_JAVA_HEAP.contains(name)) {
-      // The histogram follows a full collection. It stays, to show which class has grown.
+      // The histogram is taken after a full GC. Its file is kept to show which class has grown.
       Path histogram = Files.createDirectories(home.resolve("heaps")).resolve(name + "-" + round);
       new ProcessBuilder("timeout", "60", "jcmd", Long.toString(pid), "GC.class_histogram")
           .redirectOutput(histogram.toFile())

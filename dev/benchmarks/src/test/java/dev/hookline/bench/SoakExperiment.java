@@ -24,10 +24,10 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 /**
- * A manual experiment that the build does not run. It looks for whatever grows with the uptime, and
- * writes {@code target/soak/samples.tsv}. The stack has the outbox, an alert for each event, and a
- * derived table. In the first round each checkpoint gets one event. In the other rounds each tenth
- * checkpoint does.
+ * A manual experiment that the build does not run. It looks for resources that grow with the
+ * uptime, and writes {@code target/soak/samples.tsv}. The stack has the outbox, an alert for each
+ * event, and a derived table. The first round sends one event per checkpoint, and the other rounds
+ * one per ten checkpoints.
  */
 class SoakExperiment {
   private static final Path ROOT = Path.of(System.getProperty("hookline.root", "../.."));
@@ -79,7 +79,7 @@ class SoakExperiment {
           .atMost(TIMEOUT)
           .untilAsserted(() -> assertThat(receiver.messages().size()).isEqualTo(events));
     }
-    // The size rises until a MANIFEST rolls, so the peaks are compared.
+    // The size grows until RocksDB starts a new MANIFEST file, so compare the peaks.
     assertThat(Collections.max(idleKilobytes.subList(ROUNDS / 2, ROUNDS)))
         .as("kB of an idle checkpoint in the second half")
         .isLessThan(1.2 * Collections.max(idleKilobytes.subList(1, ROUNDS / 2)));
@@ -101,7 +101,10 @@ class SoakExperiment {
         .requireJob();
   }
 
-  /** The supervisor starts the killed JobManager again, with the changed file. */
+  /**
+   * Shortens the checkpoint interval in Flink's configuration and kills the JobManager, which the
+   * supervisor then restarts with the changed file.
+   */
   private void shortenCheckpointInterval(Supervisor stack, Path flink)
       throws IOException, InterruptedException {
     Path config = flink.resolve("conf/config.yaml");
@@ -150,7 +153,10 @@ class SoakExperiment {
     }
   }
 
-  /** Reads the directory, because Flink's REST API caches its responses for several checkpoints. */
+  /**
+   * Returns whether a new checkpoint has completed. It reads the checkpoint directory, because
+   * Flink's REST API caches its responses for the length of several checkpoints.
+   */
   private boolean findNewCheckpoint() {
     long previousCheckpoint = checkpoint;
     String[] names = checkpointDirectory.toFile().list();

@@ -38,7 +38,7 @@ class TypedTablesExperiment {
         currency: {path: data.currency, type: String}
       """;
 
-  /** A payload has about 500 bytes, in 23 fields. */
+  /** Inserts events whose payloads have 23 fields and about 500 bytes. */
   private static final String EVENTS =
       """
       INSERT INTO normalized_events (org, source, event_type, event_id, event_time, received_at, payload_time, payload, ingest_block, version)

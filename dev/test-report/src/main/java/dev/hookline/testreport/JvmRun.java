@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What one JVM of the launcher has left in its directory.
+ * The test results and the log of one JVM that {@code ./hookline test} has started.
  *
  * @param results the last result of each test and container
  * @param flaky the tests that failed, and passed when they ran again
@@ -19,7 +19,10 @@ import java.util.Map;
 record JvmRun(Path log, List<Result> results, List<Result> flaky) {
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  /** Reads a directory. If the JVM ended early or found no test, that is one more failure. */
+  /**
+   * Reads the results from a JVM's directory. If the JVM ended early or found no test, an extra
+   * failure is added.
+   */
   static JvmRun read(Path directory) throws IOException {
     Map<String, Result> latest = new LinkedHashMap<>();
     List<Result> flaky = new ArrayList<>();
@@ -27,7 +30,7 @@ record JvmRun(Path log, List<Result> results, List<Result> flaky) {
       Result result = JSON.readValue(line, Result.class);
       String key = result.id() + result.name();
       Result previous = latest.get(key);
-      // Only a rerun that passes takes a failure back.
+      // A failure is replaced only by a rerun that passes, not by one that is skipped or crashes.
       if (previous == null || previous.status() != Status.FAILED) {
         latest.put(key, result);
       } else if (result.status() == Status.PASSED) {

@@ -1,7 +1,7 @@
 package dev.hookline.testreport;
 
 /**
- * One line of a results file.
+ * The status of one test or test container, which is one line of a results file.
  *
  * @param id JUnit's unique id of the test or its container
  * @param className the qualified name of the top-level class, or the name of the test engine
@@ -33,7 +33,10 @@ record Result(
     return simpleClassName() + (name.isEmpty() ? "" : " > " + name);
   }
 
-  /** Tells whether this is the result of a class or of something in it, and not of an engine. */
+  /**
+   * Returns whether this result belongs to a test class or one of its tests, rather than to a test
+   * engine.
+   */
   boolean hasClass() {
     return className.contains(".");
   }

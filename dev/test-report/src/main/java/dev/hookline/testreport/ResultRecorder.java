@@ -51,7 +51,10 @@ public final class ResultRecorder implements TestExecutionListener {
     record(test, Status.STARTED, "");
   }
 
-  /** Also records the tests below a skipped class, so that the totals include them. */
+  /**
+   * Records a skipped test or class. For a class it also records each of its tests, so that the
+   * totals include them.
+   */
   @Override
   public void executionSkipped(TestIdentifier test, String reason) {
     record(test, Status.SKIPPED, reason);
@@ -85,7 +88,10 @@ public final class ResultRecorder implements TestExecutionListener {
     }
   }
 
-  /** Returns the message, the causes, and the innermost line of a test class. */
+  /**
+   * Formats a failure with its message, its causes, and the innermost stack frame that is in a test
+   * class.
+   */
   private static String describe(Throwable error) {
     boolean isAssertion = error instanceof AssertionError && error.getMessage() != null;
     String text = (isAssertion ? error.getMessage() : error.toString()).strip();

@@ -14,7 +14,10 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Prints the end of {@code ./hookline test}: headlines, skips, slow classes, failures, totals. */
+/**
+ * Prints the summary at the end of {@code ./hookline test}: the headlines that tests have
+ * published, skipped and flaky tests, the slowest classes, failures and totals.
+ */
 public final class Summary {
   private static final int MAX_FAILURES = 20;
   private static final int MAX_MESSAGE_LINES = 24;
@@ -30,9 +33,11 @@ public final class Summary {
   }
 
   /**
-   * Exits with 0 only if a test has passed and nothing has failed.
+   * Prints the summary, and exits with 0 only if at least one test has passed and nothing has
+   * failed.
    *
-   * @param arguments the options that a repetition needs, and then the directory of each JVM
+   * @param arguments the options to show in the command that reruns a failed test, followed by the
+   *     directory of each JVM
    */
   public static void main(String[] arguments) throws IOException {
     List<JvmRun> runs = new ArrayList<>();
@@ -99,7 +104,7 @@ public final class Summary {
   private void printFailure(Result failure, String options, Path log) {
     List<String> lines = new ArrayList<>(failure.text().lines().toList());
     if (lines.size() > MAX_MESSAGE_LINES) {
-      // The last lines have the place and the seed.
+      // Cut out the middle, because the last lines have the source location and the seed.
       lines.subList(MAX_MESSAGE_LINES / 2, lines.size() - MAX_MESSAGE_LINES / 2).clear();
       lines.add(MAX_MESSAGE_LINES / 2, "[...]");
     }

@@ -13,18 +13,19 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The part of the worker's settings that rules need.
+ * The part of the worker's settings that the alert rules need.
  *
  * @param rules the directory of the rules and templates
- * @param applicationRules a second directory of rules, where those of an application are kept apart
- * @param destinations by the name that rules use
+ * @param applicationRules a second directory, for the rules that come with an application such as
+ *     the delivery metrics
+ * @param destinations the destinations, keyed by the name that rules use
  */
 public record AlertConfig(
     @Setting("rules") Path rules,
     Optional<Path> applicationRules,
     Map<String, DestinationConfig> destinations) {
   /**
-   * Reads this part of the worker's file, and ignores the other settings.
+   * Reads the alert settings from the worker's settings file, and ignores the rest.
    *
    * @throws SettingException naming the invalid setting
    */

@@ -14,11 +14,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A rule's file: lines of {@code -- key: value}, then one SELECT. docs/read/alerts.md#write-a-rule
- * describes it.
+ * A parsed alert rule. Its file has a header of {@code -- key: value} lines, followed by one
+ * SELECT; see docs/read/alerts.md#write-a-rule.
  */
 public final class AlertRule {
-  /** The maximum of {@code expire}. The outbox keeps the ids of sent messages much longer. */
+  /**
+   * The largest allowed value of {@code expire}. The outbox remembers the ids of sent messages for
+   * much longer than this.
+   */
   private static final Duration MAX_EXPIRY = Duration.ofDays(7);
 
   private static final int MAX_FILE_BYTES = 64 * 1024;
@@ -74,9 +77,9 @@ public final class AlertRule {
   }
 
   /**
-   * Reads a file.
+   * Reads and parses a rule file.
    *
-   * @throws RuleException if it cannot be read, or its header is invalid
+   * @throws RuleException if the file cannot be read, or its header is invalid
    */
   public static AlertRule read(Path file) {
     try {
@@ -89,17 +92,20 @@ public final class AlertRule {
     }
   }
 
-  /** The name, which is part of every id. */
+  /** Returns the rule's name, which is part of the id of each of its messages. */
   public String name() {
     return header.get("rule");
   }
 
-  /** The name of the destination. */
+  /** Returns the name of the destination that receives the rule's messages. */
   public String destination() {
     return header.get("to");
   }
 
-  /** Returns the maximum age of a cause, which is also the time to live of its message. */
+  /**
+   * Returns how old a row's cause (its {@code at} column) may be to still trigger a message. This
+   * is also the message's time to live.
+   */
   public Duration expire() {
     return Durations.parse(header.get("expire"));
   }
@@ -113,22 +119,31 @@ public final class AlertRule {
     return header.get("text");
   }
 
-  /** Whether it alerts on the absence of an event, and so must wait for complete data. */
+  /**
+   * Returns whether the rule must wait for complete data, because it alerts on the absence of an
+   * event.
+   */
   public boolean needsCompleteData() {
     return "true".equals(header.get("complete"));
   }
 
-  /** Whether it also reports the causes from before it was turned on. */
+  /** Returns whether the rule also reports what happened before it was turned on. */
   public boolean backfills() {
     return !"false".equals(header.get("backfill"));
   }
 
-  /** Returns how to turn an optional rule on. The destination of such a rule need not exist. */
+  /**
+   * Returns the instructions for turning on an optional rule, from its {@code off} header. The
+   * destination of such a rule need not exist.
+   */
   public Optional<String> offHint() {
     return Optional.ofNullable(header.get("off"));
   }
 
-  /** Returns the whole file, so that ClickHouse counts lines as an editor does. */
+  /**
+   * Returns the query including its header, so that the line numbers in ClickHouse's errors match
+   * the file.
+   */
   public String sql() {
     return sql;
   }

@@ -19,8 +19,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * JSON with <code>{name}</code> in its strings. Values are substituted in the parsed tree, so they
- * cannot change its structure.
+ * The JSON template of a message body, whose strings may contain placeholders such as <code>{name}
+ * </code>. Values are substituted in the parsed tree, so they cannot change its structure.
  */
 public final class BodyTemplate {
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -35,10 +35,10 @@ public final class BodyTemplate {
   }
 
   /**
-   * Loads a built-in template, or a file in the directory.
+   * Loads a built-in template, or a template file from the directory.
    *
-   * @param setting its name, for the error message
-   * @throws SettingException if it is missing or not JSON
+   * @param setting the name of the setting, for error messages
+   * @throws SettingException if the template is missing or not JSON
    */
   public static BodyTemplate load(String setting, String name, Path directory) {
     try (InputStream in =
@@ -70,9 +70,10 @@ public final class BodyTemplate {
   }
 
   /**
-   * Replaces the placeholders in a text. NULL is written as nothing, an array as a list.
+   * Replaces the placeholders in a text. NULL becomes an empty string, and an array becomes a
+   * comma-separated list.
    *
-   * @param escape takes a placeholder's name and its value
+   * @param escape receives a placeholder's name and its value, and returns the escaped value
    */
   static String fill(String text, JsonNode values, BinaryOperator<String> escape) {
     return PLACEHOLDER
@@ -90,7 +91,10 @@ public final class BodyTemplate {
     return value.isObject() ? value.toString() : value.asText("");
   }
 
-  /** Renders the body. A string that is only a placeholder becomes that value, with its type. */
+  /**
+   * Renders the body. A string that consists of a single placeholder is replaced by the value with
+   * its JSON type, such as a number or an object.
+   */
   byte[] render(JsonNode values) {
     return filled(json, values).toString().getBytes(UTF_8);
   }

@@ -11,16 +11,16 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A destination's settings; see docs/reference/configuration.md. With neither a URL nor a topic it
- * is off.
+ * A destination's settings; see docs/reference/configuration.md. A destination with neither a URL
+ * nor a topic is turned off.
  *
  * @param url receives the POST requests; may hold <code>{subject}</code>
  * @param topic the Kafka topic to write to, instead of a URL
  * @param template a built-in template, or a JSON file in the directory of the rules
  * @param fields further values for the template
  * @param headers HTTP headers added to each request; an empty one is skipped
- * @param secrets each signs the request; an empty entry is skipped
- * @param timeout the timeout of one attempt; a lease lasts twice as long
+ * @param secrets the secrets that each add a signature to the request; an empty entry is skipped
+ * @param timeout the timeout of one attempt; a worker's lease on a message lasts twice as long
  * @param concurrency concurrent requests per worker
  */
 public record DestinationConfig(
@@ -44,13 +44,13 @@ public record DestinationConfig(
     PRIVATE
   }
 
-  /** What happens to a message that may have arrived. */
+  /** What to do with a message if it is unknown whether it arrived, such as after a timeout. */
   public enum OnUnknown {
     RETRY,
     HOLD
   }
 
-  /** Validates URL, topic and secrets. */
+  /** Validates the URL, the topic and the secrets. */
   public DestinationConfig {
     if (url.isPresent() && topic.isPresent()) {
       throw new SettingException("topic", "cannot be set together with 'url'; remove one");
@@ -71,7 +71,9 @@ public record DestinationConfig(
     }
   }
 
-  /** Errors never quote the URL, because a chat's webhook URL is a secret. */
+  /**
+   * Validates a URL. The error messages never quote it, because a chat's webhook URL is a secret.
+   */
   private static void validateUrl(String url, Network network) {
     boolean valid;
     try {
@@ -94,14 +96,14 @@ public record DestinationConfig(
     }
   }
 
-  /** Whether it has a URL or a topic. */
+  /** Returns whether the destination is turned on, which means that it has a URL or a topic. */
   public boolean isOn() {
     return url.isPresent() || topic.isPresent();
   }
 
   /**
-   * Returns whether a trigger is dropped once its resolve is queued. At PagerDuty, a late trigger
-   * would open a new incident.
+   * Returns whether an unsent alert is dropped once the message that resolves it is queued. This
+   * applies to PagerDuty, where a late trigger would open a new incident.
    */
   public boolean dropsResolved() {
     return template.startsWith("pagerduty");

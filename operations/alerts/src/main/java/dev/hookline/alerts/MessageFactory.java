@@ -16,7 +16,7 @@ import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Turns a row of a rule into its message. */
+/** Converts a result row of an alert rule into a message for the outbox. */
 record MessageFactory(AlertRule rule, DestinationConfig destination, BodyTemplate template) {
   /** The placeholders that a template may use besides the columns and the destination's fields. */
   private static final List<String> PROVIDED =
@@ -32,12 +32,12 @@ record MessageFactory(AlertRule rule, DestinationConfig destination, BodyTemplat
           "row",
           "safe_row");
 
-  /** PagerDuty rejects a summary over 1,024 characters. */
+  /** The maximum length of a message's text. PagerDuty rejects a summary over 1,024 characters. */
   private static final int MAX_TEXT_LENGTH = 1_000;
 
   private static final int MAX_VALUE_LENGTH = 400;
 
-  /** A line of the text that starts with it is a list. */
+  /** Marks a line of a rule's text as a list item, which is repeated for each array element. */
   private static final String BULLET = "•";
 
   private static final int MAX_LIST_ITEMS = 20;
@@ -66,9 +66,9 @@ record MessageFactory(AlertRule rule, DestinationConfig destination, BodyTemplat
   }
 
   /**
-   * Creates the message.
+   * Creates the message for one row.
    *
-   * @param causedAt null if the rule has no column {@code at}
+   * @param causedAt null if the rule has no {@code at} column
    */
   Message create(String org, ObjectNode row, @Nullable Instant causedAt) {
     String subject = row.path("subject").asText();
@@ -139,7 +139,10 @@ record MessageFactory(AlertRule rule, DestinationConfig destination, BodyTemplat
     return String.join("\n", lines);
   }
 
-  /** Returns the values of a list's line, once for each element of the arrays that it uses. */
+  /**
+   * Expands a bulleted line into one row for each list item. In the n-th row, every array that the
+   * line uses is replaced by its n-th element.
+   */
   private static List<ObjectNode> items(String line, ObjectNode row) {
     List<String> arrays =
         BodyTemplate.placeholdersIn(line).stream()

@@ -2,7 +2,7 @@ package dev.hookline.alerts;
 
 import java.nio.file.Path;
 
-/** A rule that cannot run. The message starts with its file and line. */
+/** Thrown if an alert rule is invalid or cannot run. The message starts with the file and line. */
 public final class RuleException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

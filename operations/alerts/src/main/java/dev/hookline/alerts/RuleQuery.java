@@ -34,16 +34,17 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Runs the query of a validated rule.
+ * Validates and runs the query of an alert rule, and converts its rows into messages.
  *
- * <p>A subscription returns hours of events at every run. So a run first queries one checksum for
- * each minute of causes, and reads only the minutes that have changed. The checksums only save
- * work: the ids decide what is sent.
+ * <p>A rule that forwards events returns hours of rows on every run. Each run therefore first
+ * queries one checksum for each minute of the {@code at} column, and then reads only the minutes
+ * that have changed. The checksums are only an optimization, because the message ids prevent
+ * duplicates.
  */
 public final class RuleQuery {
   /**
-   * How far a provider's clock may be ahead. An event dated further ahead triggers its message in a
-   * later run.
+   * How far a provider's clock may be ahead of ours. An event that is dated further in the future
+   * triggers its message only in a later run.
    */
   public static final Duration CLOCK_SKEW = Duration.ofMinutes(5);
 
@@ -55,7 +56,10 @@ public final class RuleQuery {
   private static final Pattern LINE = Pattern.compile("\\(line (\\d{1,5}), col \\d+\\)");
   private static final Pattern QUOTED = Pattern.compile("[`'](\\w+)[`']");
 
-  /** Adds three columns to a rule's rows. Takes expressions for time, ordinal, rule and filter. */
+  /**
+   * Wraps a rule's query to add the columns _millis, _minute and _hash. The format arguments are
+   * the time expression, the ordinal expression, the rule's SQL and a filter.
+   */
   private static final String ROWS =
       """
       SELECT *, %s AS _millis, intDiv(_millis, 60000) AS _minute,
@@ -78,7 +82,7 @@ public final class RuleQuery {
   private final Set<String> words;
   private final Map<String, String> types = new LinkedHashMap<>();
 
-  /** By organisation and minute: the sum of the hashes of the rows that were emitted. */
+  /** The checksum (sum of hashes) of the rows already emitted, by organisation and minute. */
   private final Map<String, Map<Long, Long>> checksums = new HashMap<>();
 
   /**
@@ -118,9 +122,11 @@ public final class RuleQuery {
   }
 
   /**
-   * Returns the organisations that have events, or a hook that was checked.
+   * Returns the organisations that have events, or a webhook that was checked for missed
+   * deliveries.
    *
-   * @param known an earlier result. It stays in the result, and its rows are not read.
+   * @param known the result of an earlier call. These organisations are included without reading
+   *     their rows again
    */
   public static List<String> organisations(ClickHouseClient clickhouse, List<String> known) {
     Sql sql =
@@ -132,7 +138,7 @@ public final class RuleQuery {
     return Stream.concat(known.stream(), clickhouse.strings(sql).stream()).distinct().toList();
   }
 
-  /** Returns whether the query may read a table, itself or through any views. */
+  /** Returns whether the query may read a table, either directly or through views. */
   public boolean mayRead(String table) {
     return words.contains(table);
   }
@@ -152,17 +158,17 @@ public final class RuleQuery {
     }
   }
 
-  /** Returns the rule that this query runs. */
   public AlertRule rule() {
     return rule;
   }
 
   /**
-   * Emits the messages for the causes in a time range, in order per subject. It may skip messages
-   * that it has emitted before.
+   * Emits the messages for the rows whose {@code at} lies in a time range, in order for each
+   * subject. It may skip messages that it has emitted before.
    *
-   * @param batches if it throws, the same messages are emitted again by the next call
-   * @throws UpdateInProgressException if every attempt saw a part of an application's update
+   * @param batches receives the messages; if it throws, the next call emits them again
+   * @throws UpdateInProgressException if the application was updating its tables during every
+   *     attempt
    */
   public void read(String org, Instant since, Instant until, Consumer<List<Message>> batches) {
     Map<String, Long> range =
@@ -209,7 +215,10 @@ public final class RuleQuery {
     }
   }
 
-  /** Returns the subquery {@link #ROWS}. Without a column {@code at}, all rows are in minute 0. */
+  /**
+   * Returns the {@link #ROWS} subquery. If the rule has no {@code at} column, all rows are in
+   * minute 0.
+   */
   private String rows() {
     boolean hasTime = types.containsKey("at");
     return ROWS.formatted(
@@ -225,12 +234,16 @@ public final class RuleQuery {
     return types.containsKey(column) ? column : "toUInt8(0)";
   }
 
-  /** Like {@link #readRows}, but retries if the query may have seen a part of an update. */
+  /**
+   * Like {@link #readRows}, but retries if the query may have seen a half-finished update of the
+   * application's tables.
+   */
   private Map<Long, Long> readConsistently(Sql sql, String org, Consumer<List<Message>> batches) {
     for (int attempt = 1; ; attempt++) {
       try {
         Runnable check = application.beginQuery(clickhouse, org, words);
-        // The query sorts, so it has read all its tables before it returns the first row.
+        // Checking once at the first batch is enough: the query sorts, so it has read all its
+        // tables before it returns a row.
         AtomicBoolean isChecked = new AtomicBoolean();
         return readRows(
             sql,
@@ -251,8 +264,8 @@ public final class RuleQuery {
   }
 
   /**
-   * Emits the messages, and returns the checksum of each minute. The rows may have changed since
-   * the first query.
+   * Emits the messages, and returns each minute's checksum of the rows that were actually read.
+   * These can differ from the earlier checksums, because the rows may have changed in between.
    */
   private Map<Long, Long> readRows(Sql sql, String org, Consumer<List<Message>> batches) {
     Map<Long, Long> sums = new HashMap<>();
@@ -292,7 +305,8 @@ public final class RuleQuery {
       if (start < 0) {
         throw e;
       }
-      // ClickHouse appends the query, or every token that it would accept.
+      // Cut off the end of the message, where ClickHouse repeats the query or lists every token
+      // that it would accept.
       String reason =
           e.getMessage()
               .substring(start)
@@ -304,7 +318,8 @@ public final class RuleQuery {
   }
 
   /**
-   * Returns the line that ClickHouse names, or else the line with the identifier that it quotes.
+   * Returns the line number in a ClickHouse error or, if there is none, the first line of the rule
+   * that contains the identifier which the error quotes.
    */
   private int lineOfError(String reason) {
     Matcher line = LINE.matcher(reason);
@@ -316,8 +331,8 @@ public final class RuleQuery {
   }
 
   /**
-   * Returns the organisation's time zone. It is a parameter, because ClickHouse's functions need a
-   * constant.
+   * Returns the organisation's time zone. Rules receive it as a query parameter, because
+   * ClickHouse's date functions require a constant.
    */
   private String timezone(String org) {
     if (!rule.sql().contains("{timezone:String}")) {
@@ -327,7 +342,10 @@ public final class RuleQuery {
     return clickhouse.query(sql.bind("org", org)).at("/data/0/timezone").asText("UTC");
   }
 
-  /** Returns the first line of the query that has the word, or else its first line. */
+  /**
+   * Returns the number of the first query line that contains the word, or else of the query's first
+   * line.
+   */
   private int lineWith(String word) {
     List<String> lines = rule.sql().lines().toList();
     return IntStream.rangeClosed(rule.queryLine(), lines.size())

@@ -8,14 +8,17 @@ import dev.hookline.clients.ControlCharacters;
 import java.util.regex.Pattern;
 
 /**
- * Escapes the values of a rule's row. An outsider may have written them, as a pull request's title.
- * They must not add a line, a link or a mention to a message.
+ * Escapes the values in a rule's row so that they cannot add a line, a link or a mention to a
+ * message. Values such as a pull request's title may have been written by an outsider.
  */
 final class ValueEscaper {
   private static final Pattern URL = Pattern.compile("https?://[^\\s\\p{Z}]+");
   private static final Pattern MARKUP_IN_URL = Pattern.compile("[<>|\\[\\]{}\\\\\"@]");
 
-  /** A space at these positions breaks the links and mentions of Slack, Markdown and Jira. */
+  /**
+   * Matches the positions at which an inserted space disables a link or a mention in Slack,
+   * Markdown or Jira.
+   */
   private static final Pattern INSIDE_MARKUP =
       Pattern.compile(
           String.join(
@@ -29,13 +32,14 @@ final class ValueEscaper {
               "(?<=\\[)(?=~)"));
 
   /**
-   * Slack links a bare domain name. A zero-width space prevents that, and file names still read.
+   * Matches the position after a dot in a domain name. Slack turns bare domain names into links,
+   * which a zero-width space here prevents without changing how file names look.
    */
   private static final Pattern INSIDE_DOMAIN = Pattern.compile("(?<=[\\p{L}\\d]\\.)(?=\\p{L}{2})");
 
   private ValueEscaper() {}
 
-  /** Returns a copy of a row with all texts escaped. The column {@code payload} stays JSON. */
+  /** Returns a copy of a row with all strings escaped, except in the {@code payload} column. */
   static ObjectNode of(JsonNode row) {
     ObjectNode safe = JsonNodeFactory.instance.objectNode();
     row.forEachEntry(
@@ -55,7 +59,10 @@ final class ValueEscaper {
     return value.isTextual() ? TextNode.valueOf(forText(column, value.asText())) : value;
   }
 
-  /** Escapes a value for any receiver. Only a column {@code url} or {@code *_url} stays a link. */
+  /**
+   * Escapes a value for any receiver. A URL remains a link only in a column named {@code url} or
+   * {@code *_url}.
+   */
   static String forText(String column, String value) {
     String line = ControlCharacters.toOneLine(value);
     return isLink(column, line)

@@ -1,4 +1,7 @@
-/** Alert rules: SQL files whose results become messages. The worker runs and sends them. */
+/**
+ * Alert rules, which are SQL files whose result rows become messages. The worker runs the rules and
+ * sends the messages.
+ */
 @NullMarked
 package dev.hookline.alerts;
 

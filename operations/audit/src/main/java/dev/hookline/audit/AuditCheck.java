@@ -8,12 +8,12 @@ import java.util.ServiceLoader;
 import java.util.function.Consumer;
 
 /**
- * The check that an application on top of the pipeline adds to an audit, for the tables that it
- * writes.
+ * The plugin interface through which an application, such as the delivery metrics, adds a check of
+ * its own tables to an audit.
  */
 public interface AuditCheck {
 
-  /** Returns the check of a full audit, if an application is on the class path. */
+  /** Loads the check for a full audit; empty if no application is on the class path. */
   static Optional<AuditCheck> load() {
     return ServiceLoader.load(AuditCheck.class).findFirst();
   }
@@ -21,15 +21,17 @@ public interface AuditCheck {
   /** Waits until the application has processed what the job wrote, and checks its tables. */
   Result run(Request request) throws InterruptedException;
 
-  /** Returns the result for an audit that does not run the check, in which both counts are 0. */
+  /** Returns the result to report if the audit does not run this check. Both counts are 0. */
   Result skipped();
 
   /**
-   * What a check gets from its audit.
+   * The input of a check.
    *
-   * @param writtenAt the rows that were inserted before this time count; on ClickHouse's clock
-   * @param waits limits the check's waits
-   * @param rotation selects the sample of a continuous audit; it advances when an audit passes
+   * @param writtenAt the check covers the rows that were inserted before this time, on ClickHouse's
+   *     clock
+   * @param waits the time that the check may spend waiting
+   * @param rotation a counter that selects which sample a continuous audit checks; it increases
+   *     when an audit passes
    * @param progress receives the current step
    */
   record Request(
@@ -39,15 +41,15 @@ public interface AuditCheck {
       long rotation,
       Consumer<String> progress) {}
 
-  /** A number with its key in the report's JSON, which is also a column of {@code audits}. */
+  /** A named count. The field is its key in the report's JSON and its column in {@code audits}. */
   record Count(String field, long value) {}
 
   /**
-   * What a check has found.
+   * The result of a check.
    *
-   * @param subject what it checks, as a plural noun
-   * @param differing fails the audit unless it is 0
-   * @param unverified what kept changing, and so could not be checked
+   * @param subject what was checked, as a plural noun
+   * @param differing the number of differences; the audit fails unless it is 0
+   * @param unverified the number of items that could not be checked because they kept changing
    * @param examples a few of the differences
    * @param unsettled what the check was waiting for, if it timed out
    */

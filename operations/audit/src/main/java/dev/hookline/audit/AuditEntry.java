@@ -9,11 +9,11 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * A record, reject or row in the temporary files of {@link AuditComparison}. A text that the
- * comparison does not need is empty.
+ * A record, reject or row in the temporary files of {@link AuditComparison}. Strings that the
+ * comparison does not need are empty.
  *
- * @param detail grouped by offset: the reason of a reject, or the start of the payload's hash;
- *     grouped by identity: how a physical row differs from its record
+ * @param detail when entries are grouped by offset, the reason of a reject or the prefix of the
+ *     payload's hash; when they are grouped by identity, how a physical row differs from its record
  */
 record AuditEntry(
     Kind kind, int partition, long offset, String identity, String contentHash, String detail)

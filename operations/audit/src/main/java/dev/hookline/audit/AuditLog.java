@@ -8,10 +8,12 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 
-/** The table {@code audits}, which keeps the result of each audit. */
+/** Stores the result of each audit in the {@code audits} table. */
 public final class AuditLog {
 
-  /** Offsets and examples are only in the column {@code report}. */
+  /**
+   * The fields of the report's JSON that have no column, and are stored only inside {@code report}.
+   */
   private static final List<String> NOT_COLUMNS = List.of("from_offsets", "to_offsets", "examples");
 
   private AuditLog() {}
@@ -26,8 +28,8 @@ public final class AuditLog {
   }
 
   /**
-   * Stores the final audit of a recovery. It clears earlier failures even if Kafka is empty,
-   * because no other audit could until the next event arrives.
+   * Stores the result of the audit that ends a recovery. It counts as passed even if Kafka is
+   * empty, because otherwise earlier failures could not be cleared until the next event arrives.
    */
   public static Optional<String> addAfterRecovery(ClickHouseClient writer, AuditReport report) {
     return add(Optional.of(writer), report, report.verdict() != AuditReport.Verdict.FAILED);
@@ -53,8 +55,8 @@ public final class AuditLog {
       Instant now = AuditStart.now(writer.get());
       row.put("audited_at", text(now));
       if (report.passed()) {
-        // A time in the future comes from a clock that has been corrected since, and proves
-        // nothing.
+        // A time in the future comes from a clock that has since been corrected, so it must not be
+        // stored as complete_until.
         coverage
             .completeUntil()
             .map(time -> time.isAfter(now) ? Instant.EPOCH : time)

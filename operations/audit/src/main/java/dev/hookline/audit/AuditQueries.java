@@ -11,28 +11,40 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The audit's queries for one set of offsets. Each is a SELECT on the client's database that a
- * read-only user may run. docs/reference/audit.md explains the results.
+ * Builds the audit's queries for one set of offset ranges. Each is a SELECT on the client's
+ * database that a read-only user may run. docs/reference/audit.md explains the results.
  *
- * <p>The longer queries are in the resources under {@code /audit}. In them, <code>${name}</code>
- * includes a shared condition or subquery. Values are always bound.
+ * <p>The longer queries are resources under {@code /audit}, in which <code>${name}</code> includes
+ * a shared condition or subquery. Values are always passed as bound parameters.
  */
 public final class AuditQueries {
 
-  /** Max number of cells that {@link #aggregateSummary} and {@link #viewSummary} list. */
+  /**
+   * The maximum number of differing aggregate rows (cells) that {@link #aggregateSummary} and
+   * {@link #viewSummary} list.
+   */
   public static final int MAX_CELLS = 1_000;
 
-  /** Max number of ids that {@link #rowsWithIds} takes. */
+  /** The maximum number of ids that {@link #rowsWithIds} accepts. */
   public static final int MAX_EVENT_IDS = 400;
 
-  /** Max number of hours in one bound value. Above it, only the first and the last are bound. */
+  /**
+   * The maximum number of hours that are bound as a list. With more, the queries use the range from
+   * the first to the last hour instead.
+   */
   private static final int MAX_LISTED_HOURS = 3_000;
 
-  /** The expression of the skip index by_hour, and of internal_employee_late_hours. */
+  /**
+   * The hour of an event, written exactly as in the by_hour skip index and in
+   * internal_employee_late_hours.
+   */
   private static final String EVENT_HOUR =
       "toDateTime64(toStartOfHour(event_time, 'UTC'), 3, 'UTC')";
 
-  /** An offset of an earlier topic is selected as -1, which is in no range. */
+  /**
+   * The columns of an {@link EventRow}. A row from an earlier incarnation of the topic gets the
+   * offset -1, which is outside every range.
+   */
   private static final String EVENT_COLUMNS =
       "org, source, event_id, kafka_partition AS partition, if(%s, kafka_offset, -1) AS offset, content_hash, late, '' AS payload_hash"
           .formatted(OffsetRanges.IS_TOPIC_SQL);
@@ -46,7 +58,7 @@ public final class AuditQueries {
   private final boolean partial;
   private final SqlTemplate fragments;
 
-  /** The hours that the recounts read. It matters only after {@link #near}. */
+  /** The hours to which {@link #near} has limited the recounts; otherwise empty and unused. */
   private final List<Instant> hours;
 
   /** Creates the queries of a full audit. */
@@ -94,8 +106,8 @@ public final class AuditQueries {
   }
 
   /**
-   * Returns queries whose recounts give the same results, but let the indexes skip other hours.
-   * Only for a partial audit.
+   * Returns a copy whose recounts read only the given hours, so that the indexes can skip the rest.
+   * This is valid only for a partial audit, whose results it does not change.
    *
    * @param hours the result of {@link #eventHours}
    */
@@ -130,8 +142,8 @@ public final class AuditQueries {
   }
 
   /**
-   * Selects events outside the audited offsets whose identity also has a row within them. The
-   * server holds the audited identities in memory.
+   * Selects events outside the audited offsets whose identity also has a row within them.
+   * ClickHouse holds the audited identities in memory.
    */
   public Sql duplicatesOutsideRange() {
     return query(
@@ -151,8 +163,8 @@ public final class AuditQueries {
   }
 
   /**
-   * Like {@link #physicalDuplicatesOutsideRange}, by the primary index. It finds only duplicates
-   * with the same event type and payload time.
+   * Like {@link #physicalDuplicatesOutsideRange}, but uses the primary index. It therefore finds
+   * only duplicates with the same event type and payload time.
    */
   public Sql copiesOutsideRange() {
     return query(
@@ -163,7 +175,7 @@ public final class AuditQueries {
   }
 
   /**
-   * Selects the events of any organisation with these ids, at any offset, by a skip index.
+   * Selects the events with these ids, in any organisation and at any offset, using a skip index.
    *
    * @param eventIds up to {@link #MAX_EVENT_IDS}
    * @return one query, or several if the ids do not fit into one bound value
@@ -190,10 +202,10 @@ public final class AuditQueries {
   }
 
   /**
-   * Selects identities with more than one stored row: in_partition, at_offset, rows, and blocks,
-   * the number of insert blocks that the rows came in.
+   * Selects the identities that have more than one stored row. The columns are in_partition,
+   * at_offset, rows, and blocks, which is the number of inserts that the rows came in.
    *
-   * @param limit max number of identities, at least 1
+   * @param limit the maximum number of identities, at least 1
    */
   public Sql physicalDuplicates(int limit) {
     return query(file("stored_copies")).bind("limit", limit);
@@ -237,8 +249,8 @@ public final class AuditQueries {
   }
 
   /**
-   * Summarizes {@link #aggregateCells} in one row: cells, unverified_cells, differing_cells, and
-   * examples, up to {@link #MAX_CELLS} strings.
+   * Summarizes {@link #aggregateCells} in one row with the columns cells, unverified_cells,
+   * differing_cells and examples. The examples are up to {@link #MAX_CELLS} strings.
    */
   public Sql aggregateSummary() {
     String cells = aggregateCells().text();

@@ -8,11 +8,13 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * The start of an audit, dated so that a wrong clock neither overstates nor reorders the audits.
+ * The start time of an audit, chosen so that a wrong clock can neither overstate what was audited
+ * nor change the order of the audits.
  *
  * @param time see {@link #now}
- * @param order the value of {@code started_at}. It equals {@code time}, unless a stored audit has a
- *     later time because a clock is or was wrong. Then it is just after that time.
+ * @param order the value of {@code started_at}, by which audits are sorted. It normally equals
+ *     {@code time}. If a stored audit has a later time because a clock is or was wrong, it is just
+ *     after that time
  */
 record AuditStart(Instant time, Instant order) {
 
@@ -20,7 +22,7 @@ record AuditStart(Instant time, Instant order) {
       Sql.of(
           "SELECT max(greatest(started_at, audited_at)) + toIntervalMillisecond(1) FROM v_audits");
 
-  /** Starts an audit. Call it before reading the log's offsets. */
+  /** Determines the start time of an audit. Call it before reading the topic's offsets. */
   static AuditStart read(ClickHouseClient clickHouse) {
     Instant time = now(clickHouse);
     Instant afterStored = clickHouse.one(AFTER_STORED_AUDITS, Instant.class);
@@ -28,8 +30,8 @@ record AuditStart(Instant time, Instant order) {
   }
 
   /**
-   * Returns the earlier of this process's time and ClickHouse's. So one clock that is ahead cannot
-   * make an audit vouch for events that have yet to arrive.
+   * Returns the earlier of this process's time and ClickHouse's, so that a single clock that is
+   * ahead cannot make an audit claim to cover events that have not arrived yet.
    */
   static Instant now(ClickHouseClient clickHouse) {
     Instant here = Instant.now().truncatedTo(ChronoUnit.MILLIS);

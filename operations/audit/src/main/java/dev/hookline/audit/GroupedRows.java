@@ -21,9 +21,9 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Groups any number of rows in bounded memory, as a hash aggregation that spills. A hash of the
- * group chooses one of 128 temporary files. If a file has more groups than may be in memory, the
- * rest is split again. Not thread-safe.
+ * Groups any number of rows in bounded memory, like a hash aggregation that spills to disk. Each
+ * row is written to one of 128 temporary files, chosen by the hash of its group. If a file has more
+ * groups than fit in memory, the excess is partitioned again. Not thread-safe.
  */
 final class GroupedRows<R extends GroupedRows.Row> implements AutoCloseable {
 
@@ -70,7 +70,7 @@ final class GroupedRows<R extends GroupedRows.Row> implements AutoCloseable {
    * Creates an empty instance.
    *
    * @param maxGroups the maximum number of groups in memory
-   * @param level how often the rows were split before; each level uses other bits of the hash
+   * @param level how often the rows were split before; each level uses different bits of the hash
    */
   GroupedRows(RowReader<R> reader, int maxGroups, int level) {
     this.reader = reader;
@@ -96,9 +96,11 @@ final class GroupedRows<R extends GroupedRows.Row> implements AutoCloseable {
   }
 
   /**
-   * Folds the rows of each group in the order in which they were added, and passes the result.
+   * Folds the rows of each group in the order in which they were added, and passes each group's
+   * final state to {@code result}.
    *
-   * @param start returns the state of a group, whose size must not depend on its number of rows
+   * @param start creates the initial state of a group. The state must not grow with the number of
+   *     rows
    */
   <S> void fold(Function<String, S> start, BiConsumer<S, R> step, Consumer<S> result) {
     for (Bucket bucket : buckets.values()) {
@@ -138,7 +140,7 @@ final class GroupedRows<R extends GroupedRows.Row> implements AutoCloseable {
     }
   }
 
-  /** Unlike {@link DataOutput#writeUTF}, it takes a text of any length. */
+  /** Writes a string of any length, which {@link DataOutput#writeUTF} cannot do. */
   static void writeText(DataOutput out, String text) throws IOException {
     byte[] bytes = text.getBytes(UTF_8);
     out.writeInt(bytes.length);

@@ -12,12 +12,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Waits until the job has written all rows for the given offset ranges, including the hourly
- * windows. After {@link CatchUp} it waits for one firing and flush of the windows, and then for two
- * equal row counts. Not thread-safe.
+ * windows. It first waits for {@link CatchUp}, then for the windows to fire and be flushed once,
+ * and finally until two consecutive row counts are equal. Not thread-safe.
  */
 public final class JobWaiter {
 
-  /** Longer than a poll, because one flush may be sent as two inserts. */
+  /**
+   * The time between two row counts. It is longer than the poll interval, because one flush may be
+   * sent as two inserts.
+   */
   private static final Duration COUNT_INTERVAL = Duration.ofSeconds(1);
 
   private final JobProgress job;
@@ -29,7 +32,7 @@ public final class JobWaiter {
   private @Nullable String lastCounts;
 
   /**
-   * Prepares the wait.
+   * Creates a waiter.
    *
    * @param counts returns a text that changes when the row counts change
    * @param firingAndFlush how long the job may hold a changed hourly window before it writes it
@@ -48,7 +51,10 @@ public final class JobWaiter {
     this.progress = progress;
   }
 
-  /** Waits, and returns false after the timeout. Then {@link #reason} says what was missing. */
+  /**
+   * Waits until the rows are written. Returns false on a timeout, in which case {@link #reason}
+   * says what it was still waiting for.
+   */
   public boolean await(OffsetRanges offsets, Duration timeout) throws InterruptedException {
     long deadline = sleeper.nanoTime() + timeout.toNanos();
     CatchUp catchUp = new CatchUp(job, offsets, sleeper);

@@ -24,35 +24,35 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the providers over the stored payloads, and compares their objects with the tables. An
- * object matches if its event produces the stored row, and no audited event produces a higher
- * version. So a row from a later event does not count as a difference.
+ * Derives the objects, such as pull requests, from the stored payloads again, and compares them
+ * with the object tables. An object matches if its event produces the stored row, and no audited
+ * event produces a higher version. A row from a later event is therefore not a difference.
  *
- * <p>Call {@link #readTables}, wait until the job has stored the events of these rows, and call
- * {@link #compare} once. Not thread-safe.
+ * <p>Call {@link #readTables}, wait until the job has stored the events of these rows, and then
+ * call {@link #compare} once. Not thread-safe.
  */
 public final class ObjectComparison implements AutoCloseable {
 
   /** Where a row comes from. */
   private enum Side {
-    /** From a table of objects. */
+    /** Read from an object table. */
     STORED,
-    /** From an event that the audit covers. */
+    /** Derived from an event that the audit covers. */
     AUDITED,
-    /** From a later event. Its objects need not be stored yet. */
+    /** Derived from an event after the audited offsets, so it need not be stored yet. */
     LATER,
-    /** An event whose payload could not be read. */
+    /** A marker for an event whose payload could not be read. */
     UNREAD
   }
 
   private static final List<Side> SIDES = List.of(Side.values());
 
-  /** A custom source makes no objects, so its payloads need not be read. */
+  /** An SQL condition that skips the events of custom sources, which never produce objects. */
   private static final String MAY_HAVE_OBJECTS =
       "NOT startsWith(source, '" + CustomSources.PREFIX + "')";
 
   /**
-   * A row of a group.
+   * One version of an object, as written to the temporary files.
    *
    * @param label the event's identity if rows are grouped by object; the object's table and key if
    *     rows are grouped by event
@@ -83,7 +83,7 @@ public final class ObjectComparison implements AutoCloseable {
   private final GroupedRows<Row> byEvent = new GroupedRows<>(Row::read);
   private long events;
 
-  /** Compares all events. The job must have caught up. */
+  /** Compares the objects of all events. The job must have caught up. */
   public static List<ObjectFindings> ofIdleJob(ClickHouseClient clickHouse) {
     try (var comparison = new ObjectComparison(clickHouse, Optional.empty(), false, step -> {})) {
       comparison.readTables();
@@ -92,8 +92,9 @@ public final class ObjectComparison implements AutoCloseable {
   }
 
   /**
-   * Looks up the objects of the events within the offsets, and scans no table. Each must be stored,
-   * in its version or a newer one. The content of the rows is not compared.
+   * Checks that the objects of the events within the offsets are stored in the same version or a
+   * newer one. It looks them up by key instead of scanning the tables, and does not compare their
+   * content.
    */
   static List<ObjectFindings> byKeys(ClickHouseClient clickHouse, OffsetRanges offsets) {
     try (var comparison =
@@ -144,8 +145,9 @@ public final class ObjectComparison implements AutoCloseable {
   }
 
   /**
-   * Returns the SQL condition that a row belongs to an audited event of this page. It selects by
-   * identity, because FINAL must also see an event's copies at other offsets.
+   * Returns the SQL condition that a row belongs to an audited event. The {@code page} condition
+   * limits it to the events that are being read. It selects by identity rather than by offset,
+   * because FINAL must also see an event's copies at other offsets.
    */
   private String isAudited(String page) {
     String condition =
@@ -183,7 +185,8 @@ public final class ObjectComparison implements AutoCloseable {
     Origin origin = row.origin();
     String event = origin.org() + ":" + origin.source() + ":" + origin.eventId();
     if (row.isErased()) {
-      // Erasure updates payload and row separately, and may change where a text is truncated.
+      // Skip the comparison: an erasure updates the payload and the row separately, and may change
+      // where a text is truncated.
       byEvent.add(event, new Row(Side.UNREAD, "", 0, 0));
     }
     byObject.add(
@@ -228,8 +231,9 @@ public final class ObjectComparison implements AutoCloseable {
   }
 
   /**
-   * Classifies the stored rows of one event that no payload produced: unverified if the event is
-   * UNREAD, otherwise differing. All UNREAD rows are added first.
+   * Classifies the stored rows that name an event, but that its payload does not produce. They are
+   * unverified if the payload was unreadable, and differing otherwise. The UNREAD markers must be
+   * added first.
    */
   private final class UnmatchedRows {
     final String event;
@@ -252,7 +256,7 @@ public final class ObjectComparison implements AutoCloseable {
     }
   }
 
-  /** The rows of one object. The stored one is added first. */
+  /** The stored row and the derived versions of one object. The stored row must be added first. */
   private static final class ObjectRows {
     final String object;
     @Nullable Row stored;
@@ -279,7 +283,10 @@ public final class ObjectComparison implements AutoCloseable {
     }
   }
 
-  /** One table. In a partial comparison, an object's row may come from any other event. */
+  /**
+   * The comparison of one object table. In a partial audit, the stored row may come from an event
+   * outside the audited offsets, so such objects are looked up by key in batches.
+   */
   private final class TableComparison {
     final ObjectTable table;
     final ObjectFindings findings;

@@ -19,7 +19,6 @@ public final class ObjectFindings {
     this.table = table;
   }
 
-  /** Returns the table's name. */
   public String table() {
     return table;
   }
@@ -34,7 +33,10 @@ public final class ObjectFindings {
     return differing;
   }
 
-  /** Returns the number of rows whose event has no stored payload that its provider can read. */
+  /**
+   * Returns the number of rows that could not be checked, because their event's payload is missing
+   * or unreadable.
+   */
   public long unverified() {
     return unverified;
   }

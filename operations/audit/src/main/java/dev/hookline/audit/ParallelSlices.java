@@ -15,18 +15,24 @@ import java.util.stream.LongStream;
 
 /** Splits offset ranges into slices of a bounded size, and compares them on all cores. */
 final class ParallelSlices {
-  /** Bounds the keys that ClickHouse holds in memory for one statement. */
+  /**
+   * The maximum size of a slice, which limits the keys that ClickHouse holds in memory for a query.
+   */
   static final int MAX_RECORDS = 100_000;
 
-  /** A smaller slice would cost more for its statements than for its records. */
+  /**
+   * The minimum size of a slice. Below it, the overhead of the queries outweighs the actual work.
+   */
   private static final int MIN_RECORDS = 10_000;
 
-  /** Each thread has a Kafka consumer, and keeps up to two of ClickHouse's cores busy. */
+  /**
+   * The number of threads. Each has a Kafka consumer, and keeps up to two ClickHouse cores busy.
+   */
   private static final int THREADS = Math.min(8, Runtime.getRuntime().availableProcessors());
 
   private ParallelSlices() {}
 
-  /** Returns the result of each slice, in the order of their offsets. */
+  /** Runs the comparison on each slice, and returns the results in the order of the offsets. */
   static <T> List<T> map(OffsetRanges offsets, Function<OffsetRanges, T> comparison)
       throws InterruptedException {
     long count =
@@ -55,7 +61,8 @@ final class ParallelSlices {
   }
 
   /**
-   * A slice has a share of each partition, because the rows of one time lie together in ClickHouse.
+   * Returns one of {@code count} slices. It takes the same fraction of every partition, because
+   * rows from the same time are stored together in ClickHouse.
    */
   private static OffsetRanges slice(OffsetRanges offsets, long index, long count) {
     Map<Integer, Range> ranges = new TreeMap<>(offsets.ranges());

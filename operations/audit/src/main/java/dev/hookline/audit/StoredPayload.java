@@ -9,19 +9,19 @@ import dev.hookline.contract.WebhookRecord;
 import java.util.Arrays;
 
 /**
- * Computes the expected value of the column {@code payload}, as defined by
+ * Computes the expected hash of an event's {@code payload} column, following
  * docs/reference/events.md#hourly-activity-per-person and the table's DDL.
  */
 final class StoredPayload {
 
-  /** A body with more bytes is not stored: the column is NULL then. */
+  /** The size of the largest body that is stored. For a larger body, the column is NULL. */
   static final int MAX_BODY_BYTES = 1024 * 1024;
 
   private StoredPayload() {}
 
   /**
-   * Returns the hash of the stored payload. That is the record's JSON, form-decoded if necessary,
-   * with U+FFFD in place of invalid UTF-8.
+   * Returns the hash of the payload that should be stored for a record. That payload is the
+   * record's JSON, form-decoded if necessary, with U+FFFD in place of invalid UTF-8.
    *
    * @return empty if nothing is stored
    */
@@ -34,7 +34,7 @@ final class StoredPayload {
       byte[] stored = new String(json, UTF_8).getBytes(UTF_8);
       return Arrays.equals(stored, record.body()) ? record.contentHash() : ContentHash.of(stored);
     } catch (MalformedBodyException e) {
-      // there is no JSON in it, so the job rejects it and there is no row
+      // The body has no JSON, so the job rejects it and there is no row.
       return "";
     }
   }

@@ -17,12 +17,15 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Extends the audit of the events to the users' tables, which the worker fills a little later. */
+/**
+ * Compares the users' tables with the audited events. The worker fills these tables shortly after
+ * the job has stored the events.
+ */
 final class TableAudit {
 
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
 
-  /** A worker that adds no row for this long is not about to add the missing ones. */
+  /** How long to wait for missing rows while the worker adds none of them. */
   private static final Duration MAX_IDLE_TIME = Duration.ofMinutes(1);
 
   private static final Instant END_OF_TIME = Instant.parse("2262-01-01T00:00:00Z");
@@ -36,8 +39,8 @@ final class TableAudit {
   }
 
   /**
-   * Compares rows, values and aggregates. It waits for missing rows as long as the worker is adding
-   * some.
+   * Compares the rows, values and aggregates of all tables, and adds the result to the report. It
+   * waits for missing rows as long as the worker keeps adding some.
    */
   AuditReport compareAll(AuditReport events, WaitBudget waits) throws InterruptedException {
     Scope scope = scope(events, events.offsets(), events.since().isPresent());
@@ -67,11 +70,13 @@ final class TableAudit {
   }
 
   /**
-   * Compares the rows of the audited events in each table that the worker reports as complete.
+   * Compares the rows of the audited events in each table that the worker reports as complete, and
+   * adds the result to the report.
    *
-   * @param stored when the events had their rows, in epoch milliseconds on ClickHouse's clock
-   * @param ifBehind the coverage if a table is not complete, which must not advance the audited
-   *     time
+   * @param stored a time by which the events were stored, in epoch milliseconds on ClickHouse's
+   *     clock
+   * @param ifBehind the coverage to report if a table is not complete; it must not advance the
+   *     audited time
    */
   AuditReport compareNew(
       AuditReport events,
@@ -102,7 +107,10 @@ final class TableAudit {
     return events.with(rows, skipped.isEmpty() ? events.coverage() : ifBehind);
   }
 
-  /** Returns whether no table would keep an audit from advancing the audited time. */
+  /**
+   * Returns whether all tables are up to date, so that none would prevent an audit from advancing
+   * {@code complete_until}.
+   */
   boolean isUpToDate(Supplier<List<TableProgress>> progress) {
     return behind(Long.MAX_VALUE, progress).allMatch(TableState::isUpToDate);
   }
@@ -114,7 +122,8 @@ final class TableAudit {
 
   private Scope scope(AuditReport events, OffsetRanges offsets, boolean isPartial) {
     Sql inRange = Sql.of(offsets.containsSql()).bindAll(offsets.parameters());
-    // The worker vouches for all rows of a continuous audit, whatever the gateways' clocks say.
+    // A continuous audit needs no time limit, because it compares only tables that the worker
+    // reports as complete, whatever the gateways' clocks say.
     Instant before = events.coverage().continuous() ? END_OF_TIME : events.coverage().startedAt();
     StoredLosses losses = StoredLosses.read(clickHouse);
     return new Scope(

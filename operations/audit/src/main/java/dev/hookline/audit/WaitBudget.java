@@ -6,14 +6,15 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * The deadline that all waits of one audit share. Its clock stops between the waits, because the
- * comparisons of a large installation take longer than any sensible timeout. Not thread-safe.
+ * The total time that one audit may spend waiting. Only the waits use it up, because the
+ * comparisons in between can take longer than any sensible timeout in a large installation. Not
+ * thread-safe.
  */
 public final class WaitBudget {
 
-  /** A wait that ends after its timeout at the latest. */
+  /** An operation that waits for something, for at most a given timeout. */
   public interface Wait<T> {
-    /** Waits, and sleeps only through the sleeper. */
+    /** Performs the wait. It must sleep only through the given sleeper. */
     T run(Duration timeout, Sleeper sleeper) throws InterruptedException;
   }
 
@@ -26,7 +27,9 @@ public final class WaitBudget {
     this.sleeper = sleeper;
   }
 
-  /** Sleeps, but not beyond the deadline, and returns whether any time is left. */
+  /**
+   * Sleeps for the given time or until the budget runs out, and returns whether any budget is left.
+   */
   boolean sleep(Duration time) throws InterruptedException {
     return spend(
         (timeout, clock) -> {
@@ -35,7 +38,7 @@ public final class WaitBudget {
         });
   }
 
-  /** Runs a wait with the time that the earlier waits have left. */
+  /** Runs a wait with the remaining budget as its timeout, and deducts the time that it took. */
   public <T> T spend(Wait<T> wait) throws InterruptedException {
     long start = sleeper.nanoTime();
     T result = wait.run(remaining.isNegative() ? Duration.ZERO : remaining, sleeper);

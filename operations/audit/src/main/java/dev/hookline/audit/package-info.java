@@ -1,7 +1,7 @@
 /**
- * The audit: compares what Kafka holds with what ClickHouse shows, identity by identity, and
- * recounts the aggregates. docs/reference/audit.md says what each number means and what it cannot
- * see.
+ * The audit, which compares the records in Kafka with the rows in ClickHouse event by event, and
+ * recounts the aggregates. docs/reference/audit.md explains each number, and what the audit cannot
+ * detect.
  */
 @NullMarked
 package dev.hookline.audit;

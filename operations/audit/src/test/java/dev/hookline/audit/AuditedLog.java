@@ -49,9 +49,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * A real log and real tables to audit; SQL and a small server stand in for the job. Partition 0
- * holds the openings a, b and c, a duplicate of a and a body of 5 MiB, more than one fetch;
- * partition 1 a reject and an undecodable record.
+ * Base class that provides a real Kafka topic and real tables to audit, with SQL and a small server
+ * in place of the job. Partition 0 holds the opened pull requests a, b and c, a duplicate of a, and
+ * a 5 MiB body that exceeds one fetch. Partition 1 holds a reject and an undecodable record.
  */
 public abstract class AuditedLog {
   @RegisterExtension
@@ -60,7 +60,9 @@ public abstract class AuditedLog {
 
   protected static final Duration TIMEOUT = Duration.ofMinutes(2);
 
-  /** An audit ends with an error if a request takes over 10 s, so it is retried. */
+  /**
+   * How often an audit is attempted, because it ends with an error if a request takes over 10 s.
+   */
   static final int MAX_AUDITS = 3;
 
   protected static final String DATABASE = "audited";
@@ -165,7 +167,10 @@ public abstract class AuditedLog {
     return ("{\"x\": \"" + "x".repeat(BIG) + "\"}").getBytes(UTF_8);
   }
 
-  /** What the job would have made of the log: a came late, b and c are in a window. */
+  /**
+   * Writes the rows that the job would have written: a arrived late, and b and c are counted in a
+   * window.
+   */
   @BeforeEach
   protected void writeCorrectRows() throws Exception {
     tables("engine = 'ReplacingMergeTree' AND total_rows > 0 AND name NOT LIKE 'schema%'")
@@ -200,7 +205,7 @@ public abstract class AuditedLog {
             id, late, ContentHash.of(opened()), offset, new String(opened(), UTF_8), FIRST_BLOCK);
   }
 
-  /** Adds a duplicate of each of these events' rows, changed as {@code replaced} says. */
+  /** Inserts a copy of each of these events' rows, with {@code replaced} as its REPLACE clause. */
   protected static void writeAgain(String ids, String replaced) {
     run(
         "INSERT INTO normalized_events SELECT * REPLACE (%s) FROM (SELECT * FROM v_events_with_payloads WHERE event_id IN (%s))"

@@ -5,7 +5,7 @@ import dev.hookline.standalone.servers.clickhouse.ClickHouseServer;
 import dev.hookline.testsupport.container.ContainerExtension;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** The counts by hour on the official image. */
+/** Runs {@link EventsByHourContract} against the official ClickHouse image. */
 class EventsByHourContainerIT extends EventsByHourContract {
 
   @RegisterExtension

@@ -17,7 +17,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Events by hour when blocks are inserted once and repeatedly. Merges are stopped. */
+/**
+ * Tests the hourly event counts when blocks are inserted once and repeatedly, with merges stopped.
+ */
 abstract class EventsByHourContract {
 
   private static final String BY_HOUR =

@@ -104,7 +104,8 @@ class LossDetectorIT {
     detector.check();
     assertThat(writer.text(lastCheck, "TSV")).isEqualTo(before);
 
-    // The row counts of this check hide the loss.
+    // Store a check whose row counts already match the loss, so that only the daily comparison
+    // finds it.
     run("TRUNCATE TABLE normalized_events");
     run("TRUNCATE TABLE loss_checks");
     run(

@@ -273,7 +273,7 @@ class RecountAgreementIT {
     row.put("received_at", clickHouse(event.receipt().receivedAt()));
     row.put("payload_time", clickHouse(event.time().payloadTime()));
     row.put("event_time", clickHouse(event.time().eventTime()));
-    // then the view adds up the job's contributions, and no window is needed
+    // Mark the event as late, so that the view sums its contributions without needing a window.
     row.put("late", 1);
     row.put("person_id", event.credit().personId());
     ObjectNode counts = row.putObject("contributions");

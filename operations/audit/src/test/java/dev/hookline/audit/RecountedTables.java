@@ -74,7 +74,10 @@ abstract class RecountedTables {
     offset++;
   }
 
-  /** One statement for all rows of the same columns: a statement costs more than its rows. */
+  /**
+   * Inserts the buffered rows with one statement for each set of columns, because a statement costs
+   * more than its rows.
+   */
   void flush() {
     rows.forEach(
         (columns, values) ->

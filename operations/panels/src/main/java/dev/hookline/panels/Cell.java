@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record Cell(JsonNode value, String text) {
 
-  /** Shown for a missing value. */
+  /** The text that is shown for a missing value. */
   private static final String NONE = "–";
 
   private static final String BARS = "▁▂▃▄▅▆▇█";
@@ -84,7 +84,10 @@ public record Cell(JsonNode value, String text) {
     };
   }
 
-  /** Formats a series as a sparkline. A missing value leaves a gap, and so do only zeros. */
+  /**
+   * Formats a series as a sparkline of block characters. A missing value is a blank, and a series
+   * of only zeros is entirely blank.
+   */
   public static Cell trend(List<JsonNode> values) {
     double max = values.stream().mapToDouble(JsonNode::asDouble).reduce(0, Math::max);
     StringBuilder bars = new StringBuilder();

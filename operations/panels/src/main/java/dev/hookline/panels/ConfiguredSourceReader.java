@@ -28,25 +28,31 @@ public final class ConfiguredSourceReader {
   private volatile Map<String, Set<String>> lastSources = Map.of();
   private volatile Map<String, Set<String>> connected = Map.of();
 
-  /** Takes the address of the gateway's admin port. */
+  /** Creates a reader for the gateway with the given admin URL. */
   public ConfiguredSourceReader(URI admin) {
     settings = URI.create(admin + "/settings");
   }
 
-  /** Returns the sources that had more than the demo's secret at the last {@link #read}. */
+  /** Returns the sources that had a secret other than the demo's at the last {@link #read}. */
   public Set<String> connected(String org) {
     return connected.getOrDefault(org, Set.of());
   }
 
-  /** Returns the gateway's last {@code /settings}; a missing node if it has never responded. */
+  /**
+   * Fetches the gateway's {@code /settings}. Returns the last response if the gateway is down, or a
+   * missing node if it has never responded.
+   */
   public JsonNode settings() {
     read();
     return lastSettings;
   }
 
-  /** Returns the sources by organisation. While the gateway is down, returns its last response. */
+  /**
+   * Returns the sources that have a secret, by organisation. While the gateway is down, returns the
+   * last known result.
+   */
   public Map<String, Set<String>> read() {
-    // A gateway that hangs must not slow down every page.
+    // Back off after a failure, so that a hanging gateway does not slow down every page.
     if (isFailing && System.nanoTime() - failedAt < 5 * TIMEOUT.toNanos()) {
       return lastSources;
     }

@@ -54,23 +54,28 @@ public final class EventLog {
       ORDER BY outcome = 'stored' DESC, received_at DESC, key LIMIT {limit:UInt32}
       """;
 
-  /** What events.js shows: the stored event, then its rejects, and the objects that it is about. */
+  /**
+   * The content of an event's page, which events.js renders. The deliveries are the stored event
+   * followed by its rejects, and the objects are those that the event is about.
+   */
   public record EventPage(
       List<ResultRow> deliveries, List<ResultRow> objects, boolean showsPayloads) {}
 
   private final ClickHouseClient clickhouse;
   private final String org;
 
-  /** Creates a log that reads with the analyst's grants or more. */
+  /** Creates a reader for one organisation. The analyst's grants are enough. */
   public EventLog(ClickHouseClient clickhouse, String org) {
     this.clickhouse = clickhouse;
     this.org = org;
   }
 
   /**
-   * Returns the 100 events that were received last, in the range's zone but whatever its days are.
-   * The table is not sorted by the time of receipt, so it first tries short spans, which a skip
-   * index finds. An empty source or type selects all.
+   * Returns the 100 most recently received events. Times are shown in the range's zone, but the
+   * range does not limit the events. An empty source or type means no filter.
+   *
+   * <p>The table is not sorted by the time of receipt, so this method first tries short time spans,
+   * for which it can use a skip index.
    */
   public ResultTable latest(TimeRange range, String source, String type, PeopleVisibility people) {
     Instant end = range.to();
@@ -93,14 +98,14 @@ public final class EventLog {
     return Optional.ofNullable(clickhouse.query(query).at("/data/0/payload").textValue());
   }
 
-  /** Returns the deliveries with this event id or delivery id: the stored first, then the rest. */
+  /** Returns the deliveries with this event id or delivery id, stored events before rejects. */
   public List<ResultRow> find(String id, int limit) {
     return deliveries("event_id = {id:String} OR delivery_id = {id:String}", id, limit, false);
   }
 
   /**
-   * Reads the page of the key {@code source:event_id}. A reject's detail may quote its payload, so
-   * it is empty unless people are visible.
+   * Reads the page of the event with the key {@code source:event_id}. The detail of a reject may
+   * quote the payload, so it is empty unless people are visible.
    *
    * @param objectsOf finds the name and link of each object that the event is about
    */
@@ -116,7 +121,7 @@ public final class EventLog {
         .map(objects -> new EventPage(rows, objects, showsPayloads));
   }
 
-  /** Says what became of a delivery. It quotes no payload. */
+  /** Describes the outcome of a delivery, such as "Stored once.", without quoting its payload. */
   private static String summary(ResultRow delivery) {
     String state = delivery.text("state");
     String decision = state.equals("open") ? "" : " The reject was " + state + ".";

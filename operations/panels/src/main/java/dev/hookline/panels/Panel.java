@@ -8,7 +8,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /**
- * A chart or table: one SQL file in {@code /panels}.
+ * A chart or table that is defined by one SQL file in {@code /panels}.
  *
  * <p>The columns follow these conventions:
  *
@@ -17,10 +17,12 @@ import java.util.regex.Pattern;
  *       series.
  *   <li>{@link ColumnUnit#ofColumn} derives a column's unit from its name.
  *   <li>Columns that end with login, logins or payload are hidden, unless people are visible.
- *   <li>{@code X_link} links the column X to an object, such as {@code event:KEY}. {@code link}
- *       does so for the first column. {@code url} is the row's address at its provider.
- *   <li>A list with a LIMIT has its full length in {@code all_rows}.
- *   <li>Rows with a {@code why_not_listed} come last, and become one note with their all_rows.
+ *   <li>{@code X_link} makes the cells of column X link to an object, such as {@code event:KEY}.
+ *       {@code link} does so for the first column. {@code url} is the row's address at its
+ *       provider.
+ *   <li>A query with a LIMIT returns the total number of rows in {@code all_rows}.
+ *   <li>Rows with a {@code why_not_listed} must come last. They are replaced by a note with that
+ *       reason and their {@code all_rows} count.
  * </ul>
  *
  * @param name unique, as in the file name, such as {@code event-types}
@@ -32,10 +34,10 @@ import java.util.regex.Pattern;
  * @param unit what the vertical axis counts, such as events; empty for a table
  * @param about a description. Its first sentence is the caption, of at most 60 characters. The web
  *     page shows the other sentences behind "Explain"
- * @param explains names the list of the rows behind its numbers, if a console plugin has one
+ * @param explains the name of the explanation that lists the rows behind the panel's numbers, if a
+ *     console plugin provides one
  * @param options the further keys of its header, which its {@link PanelParser} allows
- * @param sql one SELECT with the parameter org and those of {@link TimeRange#bind}. The previous
- *     period starts at before
+ * @param sql one SELECT, which may use the org parameter and those of {@link TimeRange#bind}
  */
 public record Panel(
     String name,
@@ -66,12 +68,12 @@ public record Panel(
     return value.equals(options.get(option));
   }
 
-  /** Returns whether the panel is divided into periods, of which the last has not ended. */
+  /** Returns whether the panel shows values by period, and its last period has not ended yet. */
   public boolean isRunning(TimeRange range, Instant now) {
     return parameters().contains("period") && range.isRunning(now);
   }
 
-  /** Returns this panel with another value of {@link #explains}. */
+  /** Returns a copy of this panel that links to the given explanation. */
   public Panel explainedBy(String list) {
     return new Panel(name, page, order, title, chart, unit, about, Optional.of(list), options, sql);
   }

@@ -9,7 +9,10 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** What the page's script needs to draw a {@link Panel}: everything but the SQL. */
+/**
+ * The description of a {@link Panel} that is sent to the web page, which is everything except the
+ * SQL.
+ */
 public record PanelHeader(
     String name,
     String title,
@@ -20,7 +23,7 @@ public record PanelHeader(
     Set<String> parameters,
     @JsonAnyGetter Map<String, String> options) {
 
-  /** Returns the headers by page, in the order of the panels. */
+  /** Returns the headers of the panels grouped by page, in the given order. */
   public static Map<String, List<PanelHeader>> byPage(Collection<Panel> panels) {
     Map<String, List<PanelHeader>> pages = new LinkedHashMap<>();
     for (Panel panel : panels) {

@@ -17,11 +17,12 @@ public final class PanelParser {
   private final Map<String, List<String>> options;
 
   /**
-   * Creates a parser that accepts more than the charts and keys of {@link Panel}.
+   * Creates a parser that accepts chart types and header keys beyond those that {@link Panel}
+   * describes.
    *
-   * @param addedAxisCharts further charts, which need a unit
-   * @param addedPlainCharts further charts, which have no unit
-   * @param options further keys of the header, each with its allowed values
+   * @param addedAxisCharts additional chart types that have an axis, and therefore need a unit
+   * @param addedPlainCharts additional chart types without a unit
+   * @param options additional header keys, each with its allowed values
    */
   public PanelParser(
       List<String> addedAxisCharts,
@@ -40,7 +41,9 @@ public final class PanelParser {
     return new PanelParser(List.of(), List.of(), Map.of()).parseAll(PanelParser.class);
   }
 
-  /** Parses every file in the {@code /panels} directory of the module that has this class. */
+  /**
+   * Parses every file in the {@code /panels} directory of the module that contains {@code owner}.
+   */
   public List<Panel> parseAll(Class<?> owner) {
     SqlFiles files = new SqlFiles(owner, "panels");
     return files.list().stream().map(file -> parse(file, files.read(file))).toList();

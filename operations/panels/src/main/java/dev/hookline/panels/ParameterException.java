@@ -3,7 +3,10 @@ package dev.hookline.panels;
 import dev.hookline.config.NearestName;
 import java.util.Collection;
 
-/** A parameter is invalid. The message starts with its name and says how to fix it. */
+/**
+ * Thrown if a request parameter is invalid. The message starts with the parameter's name, and says
+ * how to fix it.
+ */
 public final class ParameterException extends IllegalArgumentException {
   private static final long serialVersionUID = 1L;
 

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/** The length of one point of a chart. */
+/** The length of the period that one point or bar of a chart covers. */
 public enum PeriodUnit {
   DAY(Period.ofDays(1)),
   WEEK(Period.ofWeeks(1)),
@@ -30,7 +30,9 @@ public enum PeriodUnit {
     return valueOf(ParameterException.requireKnown("period", name, names).toUpperCase(Locale.ROOT));
   }
 
-  /** Returns the unit that gives the chart of a range enough points, but not too many. */
+  /**
+   * Returns the default unit for a time range, which gives its chart a readable number of points.
+   */
   public static PeriodUnit suiting(Instant from, Instant to) {
     long days = Duration.between(from, to).toDays();
     if (days <= 200) {
@@ -39,7 +41,7 @@ public enum PeriodUnit {
     return days <= 5 * 365 ? MONTH : YEAR;
   }
 
-  /** Returns the next longer unit. There is no unit above a year. */
+  /** Returns the next longer unit, or {@link #YEAR} if this is already the longest. */
   PeriodUnit nextLonger() {
     return switch (this) {
       case DAY -> WEEK;

@@ -15,14 +15,20 @@ import org.jspecify.annotations.Nullable;
 public record ResultRow(@JsonValue JsonNode json) {
   public static final ResultRow MISSING = new ResultRow(MissingNode.getInstance());
 
-  /** Runs a SELECT that has no SETTINGS clause. The rows have their times in ISO 8601. */
+  /**
+   * Runs a SELECT and returns its rows, with times in ISO 8601. The SELECT must not have a SETTINGS
+   * clause.
+   */
   public static List<ResultRow> query(ClickHouseClient clickhouse, Sql select) {
     Sql withIsoTimes =
         new Sql(select.text() + " SETTINGS date_time_output_format = 'iso'", select.parameters());
     return clickhouse.query(withIsoTimes).path("data").valueStream().map(ResultRow::new).toList();
   }
 
-  /** Returns how many rows a query found before its LIMIT, from the column {@code total}. */
+  /**
+   * Returns how many rows a query found before its LIMIT, which it must report in a {@code total}
+   * column.
+   */
   public static long total(List<ResultRow> rows) {
     return rows.isEmpty() ? 0 : rows.get(0).json.path("total").asLong();
   }
@@ -67,7 +73,10 @@ public record ResultRow(@JsonValue JsonNode json) {
     return has(column) ? time(column) : null;
   }
 
-  /** Returns the first of the columns that is not NULL. The last column must not be nullable. */
+  /**
+   * Returns the time in the first of the given columns that is not NULL. At least one of them must
+   * have a value.
+   */
   public Instant time(String... columns) {
     return Instant.parse(text(Stream.of(columns).filter(this::has).findFirst().orElseThrow()));
   }

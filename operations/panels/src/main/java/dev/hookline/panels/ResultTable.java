@@ -13,8 +13,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A formatted query result, shared by the web page and the CLI.
  *
- * @param columns the columns from left to right
- * @param rows a cell for each column
+ * @param rows the rows, each with one cell for each column
  * @param notes what a reader should know, such as which data is missing
  * @param running whether the last period of its rows or trends has not ended
  */
@@ -24,7 +23,7 @@ public record ResultTable(
   private static final String ALL_ROWS = "all_rows";
   private static final String WHY_NOT_LISTED = "why_not_listed";
 
-  /** Creates a table without a running period. */
+  /** Creates a table whose last period, if it has periods, has ended. */
   public ResultTable(List<Column> columns, List<List<Cell>> rows, List<String> notes) {
     this(columns, rows, notes, false);
   }
@@ -51,7 +50,10 @@ public record ResultTable(
     }
   }
 
-  /** Returns {@code rows}, each with its raw values by column name, and {@code notes}. */
+  /**
+   * Returns this table as JSON, with {@code notes}, and with {@code rows} as objects that map
+   * column names to raw values.
+   */
   public ObjectNode toJson() {
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     ArrayNode objects = json.putArray("rows");
@@ -65,7 +67,7 @@ public record ResultTable(
     return json;
   }
 
-  /** Returns this table with its last period marked as running, or as ended. */
+  /** Returns a copy that says whether the last period is still in progress. */
   public ResultTable withRunning(boolean isRunning) {
     return new ResultTable(columns, rows, notes, isRunning);
   }

@@ -24,19 +24,25 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Reads the chart of each rollup: its first numeric column, for the largest groups of its last
- * windows.
+ * Reads the chart data for each rollup of a typed table. A chart shows the rollup's first numeric
+ * column over its most recent windows, with one series for each of the largest groups.
  */
 final class RollupChartReader {
   private static final int WINDOWS = 30;
 
-  /** The page has this many colours. */
+  /** The maximum number of series in a chart, which is the number of colours that the page has. */
   private static final int GROUPS = 4;
 
-  /** The names of the columns whose values are shown even if people are hidden. */
+  /**
+   * Matches the names of grouping columns that are assumed to hold no personal data, so their
+   * values are shown even if people are hidden.
+   */
   private static final Pattern CATEGORY = Pattern.compile("(.*_)?(currency|status|type|kind|plan)");
 
-  /** Groups are never added up, because a column such as {@code uniqExact} has no sum. */
+  /**
+   * Selects one series for each of the largest groups. The smaller groups are dropped rather than
+   * summed, because measures such as {@code uniqExact} cannot be added up.
+   */
   private static final String SERIES =
       """
       WITH (SELECT max(window_start) FROM ${view} WHERE org = {org:String} AND window_start <= now()) AS _last
@@ -104,7 +110,7 @@ final class RollupChartReader {
     }
     about += ": " + measure.orElseThrow();
     if (!rollup.groupBy().isEmpty()) {
-      // A single series has no legend.
+      // A chart with a single series has no legend, so name the group in the description.
       about +=
           series.size() == 1 && showsGroups(rollup)
               ? " of " + series.get(0).label()

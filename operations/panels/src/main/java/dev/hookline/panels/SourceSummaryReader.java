@@ -11,7 +11,10 @@ import java.util.TreeMap;
 /** Counts the arrivals, refusals and conflicts of each source. */
 public final class SourceSummaryReader {
 
-  /** It reads unmerged rows, because the table is not sorted by the time of receipt. */
+  /**
+   * Counts each source's events of the last day, and its open conflicts. It reads unmerged rows,
+   * because the table is not sorted by the time of receipt.
+   */
   private static final String COUNTS =
       """
       SELECT * FROM (
@@ -66,7 +69,8 @@ public final class SourceSummaryReader {
             .mapToLong(entry -> entry.path("count").asLong())
             .sum();
     long withoutTime = counts.path("without_time").asLong();
-    // The warning ends soon after a correction. A few events, such as deletions, may have no time.
+    // Warn only if the newest event or most events lack a time, so that the warning ends soon after
+    // a fix. A few events, such as deletions, may legitimately have no time.
     boolean lacksTimes =
         secrets.stream().anyMatch(secret -> secret.path("has_time").asBoolean())
             && (counts.path("newest_lacks_time").asBoolean()

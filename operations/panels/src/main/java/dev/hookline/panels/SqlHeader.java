@@ -10,11 +10,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The comment at the start of an SQL file such as a panel: one line {@code -- key: value} for each
- * field, then the query.
+ * The header of an SQL file such as a panel, which consists of one {@code -- key: value} line for
+ * each field and is followed by the query.
  *
- * @param file names the file in errors
- * @param fields by key
+ * @param file the file's name, for error messages
  * @param sql the query without the header
  */
 public record SqlHeader(String file, Map<String, String> fields, String sql) {
@@ -22,10 +21,9 @@ public record SqlHeader(String file, Map<String, String> fields, String sql) {
   private static final Pattern FIELD = Pattern.compile("-- ([a-z]+): (\\S.*)");
 
   /**
-   * Parses a file.
+   * Splits the text of a file into its header fields and its query.
    *
-   * @param file its name, for errors
-   * @param text its text
+   * @param file the file's name, for error messages
    * @param known the allowed keys
    * @throws IllegalArgumentException if a field is unknown or repeated
    */
@@ -77,7 +75,10 @@ public record SqlHeader(String file, Map<String, String> fields, String sql) {
     return value;
   }
 
-  /** Parses a required field as an enum constant in lower case, with hyphens. */
+  /**
+   * Parses a required field as an enum constant, which is written in lower case with hyphens, such
+   * as {@code working-seconds}.
+   */
   public <E extends Enum<E>> E choice(String key, Class<E> type) {
     List<String> names =
         Arrays.stream(type.getEnumConstants())

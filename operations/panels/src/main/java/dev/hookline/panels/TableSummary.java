@@ -4,14 +4,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A typed table, a rollup or a derived table.
+ * The summary of a typed table, a rollup or a derived table, as the web page shows it.
  *
- * @param name with its database, as an analyst writes it
- * @param about sentences; the first has the number of rows and their age
+ * @param name the table's name, qualified with its database
+ * @param about a description, whose first sentence gives the number of rows and their age
  * @param warning empty if there is none
- * @param query a first query of the table, to copy
- * @param columns the column with the most NULLs first
- * @param chart the recent windows of a rollup, with a column for each drawn group; else null
+ * @param query an example query for the user to copy
+ * @param columns the columns, ordered by descending number of NULLs
+ * @param chart for a rollup, its recent windows with a column for each drawn group; otherwise null
  */
 public record TableSummary(
     String name,
@@ -25,6 +25,6 @@ public record TableSummary(
     this(name, about, warning, query, columns, null);
   }
 
-  /** A column, and in how many rows it is NULL or, as an array, has no value. */
+  /** A column, with the number of rows in which it is NULL or, for an array, has no value. */
   public record ColumnSummary(String name, String type, long nulls, boolean isAlwaysNull) {}
 }

@@ -20,8 +20,8 @@ import java.util.stream.Collectors;
 public final class TableSummaryReader {
 
   /**
-   * Reads the NULL masks, and no values but those of arrays. All versions of a row are in one
-   * partition.
+   * Counts the rows and NULLs of a typed table. It reads only the null masks, except for arrays.
+   * FINAL need not merge across partitions, because all versions of a row are in the same one.
    */
   private static final String TYPED_COUNTS =
       """
@@ -37,7 +37,11 @@ public final class TableSummaryReader {
         AND toYYYYMM(payload_time) IN (SELECT toYYYYMM(payload_time) FROM ${table} WHERE NOT readable)
       SETTINGS do_not_merge_across_partitions_select_final = 1""";
 
-  /** Each refresh creates a new inner table. Only the auditor may read the refreshes themselves. */
+  /**
+   * Lists the derived tables with their columns and the age of their last refresh. The age is that
+   * of the view's inner table, which each refresh creates anew, because only the auditor may read
+   * the state of the refreshes directly.
+   */
   private static final String DERIVED_TABLES =
       """
       WITH tables AS (SELECT name, uuid, engine, metadata_modification_time FROM system.tables WHERE database = {own:String})
@@ -51,7 +55,10 @@ public final class TableSummaryReader {
   private static final String DERIVED_COUNTS =
       "SELECT count() AS _rows, array(* APPLY isNull APPLY sum) AS _nulls FROM {own:Identifier}.{table:Identifier}";
 
-  /** The error is not shown, because it may quote a value. */
+  /**
+   * The warning for a table whose count failed. It omits ClickHouse's error, which may quote a
+   * value.
+   */
   private static final String NOT_COUNTED =
       "ClickHouse could not count the rows. If the table is broken, “hookline status” names it.";
 
@@ -63,11 +70,11 @@ public final class TableSummaryReader {
   }
 
   /**
-   * Returns the typed tables with the rows of one organisation, each followed by its rollups, and
-   * then the derived tables.
+   * Summarizes the typed tables, each followed by its rollups, and then the derived tables. For a
+   * typed table, only the organisation's rows are counted.
    *
-   * @param sources the organisation's configured sources. A typed table without its rows is left
-   *     out, unless it has one of these
+   * @param sources the organisation's configured sources. A typed table without rows of the
+   *     organisation is included only if it reads one of these sources
    */
   public List<TableSummary> read(String org, Set<String> sources, PeopleVisibility people) {
     List<TableSummary> summaries = new ArrayList<>();
@@ -104,7 +111,10 @@ public final class TableSummaryReader {
     return lines;
   }
 
-  /** A deleting event often has only the id, and its NULLs would hide those that matter. */
+  /**
+   * Returns an SQL condition that excludes deletion events from the NULL counts. Such events often
+   * contain only an id, so their NULLs would obscure the ones that matter.
+   */
   private static String hasState(TypedTable table) {
     return "NOT has(%s, event_type)".formatted(Literals.of(table.state().deletedBy()));
   }
@@ -165,7 +175,10 @@ public final class TableSummaryReader {
         columns(table.texts("names"), table.texts("types"), nulls, counts.number("_rows")));
   }
 
-  /** Returns a missing row if the query fails, so that a broken table hides no other table. */
+  /**
+   * Runs a counting query. Returns a missing row if it fails, so that one broken table does not
+   * hide the others.
+   */
   private ResultRow count(Sql query) {
     try {
       return new ResultRow(clickhouse.query(query).at("/data/0"));

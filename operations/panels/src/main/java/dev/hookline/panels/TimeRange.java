@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The time that a panel covers, and how a chart divides it.
+ * The time range that a panel covers, and the length of the periods into which a chart divides it.
  *
  * @param from the start of the range, inclusive
  * @param to the end of the range, exclusive
@@ -43,7 +43,7 @@ public record TimeRange(Instant from, Instant to, PeriodUnit period, ZoneId zone
    * Parses a range from user input.
    *
    * @param input from, to, period and tz, each optional. The default period suits the length of the
-   *     range. The key at narrows the range to the period that contains that day
+   *     range. The optional key "at" narrows the range to the period that contains that day
    * @throws ParameterException if a value is invalid
    */
   public static TimeRange parse(Map<String, String> input, Instant now) {
@@ -72,8 +72,9 @@ public record TimeRange(Instant from, Instant to, PeriodUnit period, ZoneId zone
   }
 
   /**
-   * Returns the start of the previous period, which ends at {@code from}. It is as long as the
-   * range. If the range consists of whole calendar months, it has the same number of months.
+   * Returns the start of the previous range, which ends at {@code from} and is as long as this
+   * range. If this range consists of whole calendar months, the previous one has the same number of
+   * months.
    */
   public Instant previousFrom() {
     LocalDate first = PeriodUnit.MONTH.firstDay(from, zone);
@@ -86,7 +87,10 @@ public record TimeRange(Instant from, Instant to, PeriodUnit period, ZoneId zone
         : from.minus(Duration.between(from, to));
   }
 
-  /** Narrows the range to one point of a chart. The first and last periods may be partial. */
+  /**
+   * Narrows this range to the period that contains the given time. The result never extends beyond
+   * this range, so the first and last periods may be partial.
+   */
   private TimeRange periodOf(Instant at) {
     LocalDate first = period.firstDay(at, zone);
     Instant start = Collections.max(List.of(from, first.atStartOfDay(zone).toInstant()));
@@ -105,7 +109,9 @@ public record TimeRange(Instant from, Instant to, PeriodUnit period, ZoneId zone
     return period.firstDay(from, zone).datesUntil(last.plusDays(1), period.length).toList();
   }
 
-  /** Returns this range with a period that is long enough to give at most {@code max} periods. */
+  /**
+   * Returns a copy whose period is lengthened, if necessary, to give at most {@code max} periods.
+   */
   public TimeRange withMaxPeriods(int max) {
     if (period == PeriodUnit.YEAR || periods().size() <= max) {
       return this;
@@ -139,7 +145,10 @@ public record TimeRange(Instant from, Instant to, PeriodUnit period, ZoneId zone
     return time;
   }
 
-  /** Binds the parameters before, from, to, period and tz of a query. */
+  /**
+   * Binds this range to a query as the parameters from, to, period, tz, and before, which is the
+   * start of the previous range.
+   */
   public Sql bind(String query) {
     return Sql.of(query)
         .bind("before", previousFrom())
@@ -155,7 +164,7 @@ public record TimeRange(Instant from, Instant to, PeriodUnit period, ZoneId zone
     return "%s (%s)".formatted(days(from, to), zone);
   }
 
-  /** Returns the days of the previous period, such as {@code 1 Feb 2026 to 28 Feb 2026}. */
+  /** Returns the days of the previous range, such as {@code 1 Feb 2026 to 28 Feb 2026}. */
   public String previousDays() {
     return days(previousFrom(), from);
   }

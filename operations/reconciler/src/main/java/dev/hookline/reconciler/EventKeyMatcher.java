@@ -10,9 +10,15 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
-/** Matches events with stored ones by their keys, for events whose ids cannot be compared. */
+/**
+ * Finds out whether events are already stored by comparing their {@link EventKey}s. It is for
+ * events whose ids cannot be compared, such as a webhook and its imported copy.
+ */
 public final class EventKeyMatcher {
-  /** A webhook is dated by the last change of its object, which may be a little later. */
+  /**
+   * The largest difference in time between matching keys. A webhook takes its time from the last
+   * change of its object, which may be a little after the event.
+   */
   private static final int TOLERANCE_SECONDS = 5;
 
   private static final String IMPORTED_KEYS =
@@ -45,7 +51,10 @@ public final class EventKeyMatcher {
     unmatched.merge(key, 1, Integer::sum);
   }
 
-  /** Adds a key, and returns whether its event is missing. A stored event matches one key only. */
+  /**
+   * Adds the key of a candidate event, and returns true if the event is missing, that is, if the
+   * key is new and matches no stored event. Each stored event matches at most one key.
+   */
   public boolean add(EventKey key) {
     long number = key.number();
     if (!matched.add(number)) {

@@ -15,10 +15,10 @@ import java.util.function.Consumer;
 import org.apache.hc.client5.http.classic.methods.HttpPost;
 import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
 
-/** Sends one delivery at a time, and retries until the gateway acknowledges it. */
+/** Sends deliveries to the gateway one at a time, and retries each until it is acknowledged. */
 public final class GatewaySender implements Consumer<OutgoingDelivery> {
 
-  /** With a backoff of 1, 2, 4 … seconds: eight minutes. */
+  /** With a backoff of 1, 2, 4 … seconds, these attempts take about eight minutes. */
   private static final int MAX_ATTEMPTS = 10;
 
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
@@ -29,7 +29,7 @@ public final class GatewaySender implements Consumer<OutgoingDelivery> {
   private final Consumer<String> log;
 
   /**
-   * Stores the arguments without contacting any server.
+   * Creates a sender, without contacting the gateway.
    *
    * @param gateway its base address, such as {@code http://127.0.0.1:8080}
    */

@@ -13,17 +13,18 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * A webhook at GitHub that points at this organisation.
+ * A GitHub webhook that delivers to an organisation's URL at the gateway.
  *
- * @param name its id, or {@code app}; it stays when a repository is renamed
- * @param path in the API
+ * @param name the hook's id, or {@code app} for an App's hook; unlike the path, it does not change
+ *     when a repository is renamed
+ * @param path the hook's path in GitHub's API
  * @param createdAt the epoch if GitHub does not report it
  */
 record GitHubHook(String name, String path, Instant createdAt) {
 
   /**
-   * Finds the hooks. The hooks of each repository cost a request, so they are searched only if
-   * repositories are named or there is no other hook.
+   * Finds the active hooks that deliver to the organisation. Each repository costs a request, so
+   * only the named repositories are searched, or all if none is named and no other hook exists.
    *
    * @param problems receives a line for each inactive hook and each inaccessible repository
    */

@@ -19,7 +19,10 @@ import org.jspecify.annotations.Nullable;
  * against its original, because their ids differ.
  */
 final class GitLabArrivalChecker {
-  /** For clock skew, and for the time between the deliveries of one event to two hooks. */
+  /**
+   * The margin around a delivery's time in which to search. It allows for clock skew, and for the
+   * time between the deliveries of one event to two hooks.
+   */
   private static final Duration TOLERANCE = Duration.ofMinutes(15);
 
   private static final EventKeyReader KEYS = new EventKeyReader(GitLabProvider.NAME);
@@ -49,9 +52,7 @@ final class GitLabArrivalChecker {
 
   private record Stored(@Nullable String payload, long firstKey) {}
 
-  /**
-   * Returns the deliveries that have no row. The batch is not empty, and starts with the oldest.
-   */
+  /** Returns the deliveries that are not stored. The batch must be non-empty and oldest first. */
   List<GitLabDelivery> missing(List<GitLabDelivery> batch) {
     Sql storedIds =
         Sql.of(STORED_IDS)
@@ -72,8 +73,8 @@ final class GitLabArrivalChecker {
   }
 
   /**
-   * Each hook sends an event with its own delivery id, so the bodies are compared. If the payload
-   * was deleted, the import keys are compared.
+   * Returns whether another hook has delivered the same event. Each hook uses its own delivery id,
+   * so the bodies are compared, or the import keys if the stored payload was deleted.
    */
   private boolean arrivedByOtherHook(GitLabDelivery delivery) {
     List<EventKey> keys = KEYS.of(delivery.eventType(), delivery.body().toString());

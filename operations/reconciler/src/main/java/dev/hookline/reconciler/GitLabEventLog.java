@@ -10,19 +10,19 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the event log of one GitLab webhook, newest first, and finds its last gap. GitLab may
- * disable a hook after four consecutive failures. It neither sends nor logs the events of that
- * time.
+ * Reads the event log of one GitLab webhook, newest first, and finds its last gap. A gap arises
+ * when GitLab disables a hook after four consecutive failures, because it neither sends nor logs
+ * events while the hook is disabled.
  */
 final class GitLabEventLog {
-  /** GitLab refuses a larger page. */
+  /** The largest page size that GitLab accepts for this list. */
   private static final int PAGE_SIZE = 20;
 
   private static final int BATCH_SIZE = 100;
   private static final int MAX_ENTRIES = 20_000;
   private static final int FAILURES_UNTIL_DISABLED = 4;
 
-  /** A time before which events may be unknown. */
+  /** A gap in the log: events before {@code end} may be missing from it. */
   record Gap(Instant end, String reason) {}
 
   private final Iterator<GitLabDelivery> entries;
@@ -30,7 +30,7 @@ final class GitLabEventLog {
   private int entriesRead;
   private int consecutiveFailures;
 
-  /** From this time on, the hook was enabled again after the failures that are being read. */
+  /** When the hook was known to be enabled again, after the failures that are being read. */
   private Instant enabledAt;
 
   private @Nullable Gap gap;
@@ -63,7 +63,10 @@ final class GitLabEventLog {
     return Optional.ofNullable(gap);
   }
 
-  /** Returns whether the entry is needed. Consecutive failures can begin before {@link #since}. */
+  /**
+   * Checks an entry for a gap, and returns whether to keep reading. Reading continues past {@link
+   * #since} during consecutive failures, because they may have begun earlier.
+   */
   private boolean visit(GitLabDelivery delivery) {
     Instant at = delivery.deliveredAt();
     if (at.isBefore(since) && (consecutiveFailures == 0 || gap != null)) {

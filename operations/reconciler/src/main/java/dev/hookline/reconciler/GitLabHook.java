@@ -12,24 +12,25 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * A webhook at GitLab that points at this organisation.
+ * A GitLab webhook that delivers to an organisation's URL at the gateway.
  *
- * @param name its id
- * @param path in the API
+ * @param name the hook's id
+ * @param path the hook's path in GitLab's API
  * @param disabledUntil the end of its last backoff; the epoch if it has succeeded since
  */
 record GitLabHook(
     String name, String path, Instant createdAt, boolean disabled, Instant disabledUntil) {
 
   /**
-   * Finds the hooks. Each subgroup and each project costs a request, so they are searched only if
-   * the group has no hook and no project is named.
+   * Finds the hooks that deliver to the organisation. Each subgroup and each project costs a
+   * request, so they are searched only if the group has no hook and no project is named.
    *
    * @param problems receives a line for each inaccessible project
    */
   static List<GitLabHook> find(
       GitLabApi api, String org, List<String> projects, Consumer<String> problems) {
-    // The free plan has no group hooks, and only an owner may list them.
+    // Errors are ignored, because the free plan has no group hooks, and only an owner may list
+    // them.
     Consumer<String> ignore = error -> {};
     List<GitLabHook> hooks = list(api, api.group(), org, ignore);
     if (hooks.isEmpty() && projects.isEmpty()) {

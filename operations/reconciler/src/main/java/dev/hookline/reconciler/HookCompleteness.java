@@ -7,7 +7,10 @@ import dev.hookline.clients.clickhouse.Sql;
 import java.time.Instant;
 import java.util.List;
 
-/** A row of {@code v_completeness}, which documents the columns. */
+/**
+ * The period in which all deliveries of one hook have arrived. It is a row of the {@code
+ * v_completeness} view, which documents the columns.
+ */
 public record HookCompleteness(
     String org,
     String source,

@@ -14,7 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Real tables, filled by the job's normalizer. Nothing drops duplicates on the way. */
+/** Real ClickHouse tables that tests fill with the job's normalizer, without deduplication. */
 public class EventTables {
 
   public final ClickHouseClient writer;
@@ -50,12 +50,12 @@ public class EventTables {
         webhook.body());
   }
 
-  /** Adds an event, which is a row after {@link #flush}. */
+  /** Adds an event, which is inserted by the next {@link #flush}. */
   public void add(OutgoingDelivery delivery, Instant receivedAt) {
     NormalizedEvent event =
         EventLoader.normalize(
             delivery.identity(), delivery.eventType(), delivery.body(), receivedAt);
-    // The view of the hours counts late events itself.
+    // The event is marked as late, because the hourly view counts late events without the job.
     if (rows.add(event, Map.of("late", 1, "delivery_id", delivery.deliveryId())).length()
         > 30_000_000) {
       flush();
@@ -68,7 +68,7 @@ public class EventTables {
     pendingObjects.clear();
   }
 
-  /** Inserts only the events, because each insert is costly. */
+  /** Inserts the events, and holds back their objects, because each insert is costly. */
   protected void flushEvents() {
     rows.flush(
         sql -> {

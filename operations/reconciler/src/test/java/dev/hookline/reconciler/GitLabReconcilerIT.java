@@ -158,7 +158,7 @@ class GitLabReconcilerIT extends ReconciledOrganisation {
     assertThat(gitlab.requests).hasValue(405);
   }
 
-  /** Each call has a new delivery id. */
+  /** Creates a push, with a new delivery id on each call. */
   private OutgoingDelivery push(int number) {
     String body =
         """

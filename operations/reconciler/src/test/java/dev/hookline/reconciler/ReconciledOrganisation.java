@@ -18,14 +18,17 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** For each test a repository at the fake server, and an organisation of its own in real tables. */
+/**
+ * A base class that gives each test a repository on the fake API server, and its own organisation
+ * in real ClickHouse tables.
+ */
 abstract class ReconciledOrganisation {
   @RegisterExtension
   static final ServersExtension STACK = ServersExtension.with(ServerType.CLICKHOUSE);
 
   static EventTables tables;
 
-  /** Its clock is seven minutes ahead. */
+  /** The fake API server, whose clock is seven minutes ahead. */
   final FakeApiServer api =
       new FakeApiServer(Instant.now().plusSeconds(420).truncatedTo(ChronoUnit.SECONDS));
 

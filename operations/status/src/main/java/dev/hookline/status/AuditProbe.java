@@ -14,13 +14,14 @@ import java.util.List;
 final class AuditProbe {
 
   /**
-   * Summarizes all audits. An audit that did not converge, or had nothing to compare, is
-   * inconclusive. A failure counts until a passed audit has covered its records. A continuous audit
+   * Summarizes all stored audits in one row. Audits that timed out or had nothing to compare are
+   * ignored. A failure counts until a passed audit has covered its records, and a continuous audit
    * clears only the failures of earlier continuous audits. A gap counts until a full audit has
    * passed.
    *
-   * <p>Only {@code started_at} is certain to grow, also after a clock was wrong. So it orders the
-   * audits, and the times come from the newest audit, not from the one with the highest time.
+   * <p>Audits are ordered by {@code started_at}, which is the only time that keeps increasing even
+   * if a clock was wrong. The other times are therefore taken from the newest audit rather than as
+   * a maximum.
    */
   private static final String AUDITS =
       """

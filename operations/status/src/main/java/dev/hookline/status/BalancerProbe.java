@@ -6,7 +6,9 @@ import dev.hookline.clients.clickhouse.ClickHouseException;
 import dev.hookline.clients.clickhouse.Sql;
 import java.util.Optional;
 
-/** Warns if ClickHouse's address spreads the requests over several servers. */
+/**
+ * Warns if ClickHouse's URL points to a load balancer that spreads requests over several servers.
+ */
 final class BalancerProbe {
 
   private static final Sql SERVER = Sql.of("SELECT serverUUID()");
@@ -16,7 +18,7 @@ final class BalancerProbe {
 
   static Optional<String> check(ClickHouseClient clickHouse) {
     try {
-      // A failover changes the server only once.
+      // One change of server is tolerated, because it can be a failover.
       if (countServerChanges(clickHouse) <= 1) {
         return Optional.empty();
       }

@@ -25,10 +25,16 @@ import java.util.Set;
 /** Reads the row counts, the free disk space, the application's progress and the latest audit. */
 final class ClickHouseProbe {
 
-  /** The alert HooklineDiskNearlyFull has the same limit. */
+  /**
+   * The share of free disk space below which the status warns. The HooklineDiskNearlyFull alert
+   * uses the same limit.
+   */
   private static final double MIN_FREE_DISK_SHARE = 0.1;
 
-  /** Unlike max(), ORDER BY with LIMIT uses the skip index. */
+  /**
+   * Selects the figures about the stored events and the disk. It finds the newest event with ORDER
+   * BY and LIMIT, because max() would not use the skip index.
+   */
   private static final String STORED =
       """
       WITH (SELECT received_at FROM internal_events_unmerged ORDER BY received_at DESC LIMIT 1) AS newest
@@ -69,7 +75,10 @@ final class ClickHouseProbe {
 
   private ClickHouseProbe() {}
 
-  /** If a query fails, returns what was found until then, and ClickHouse is not up. */
+  /**
+   * Queries ClickHouse. If a query fails, returns the observations made so far, and reports
+   * ClickHouse as not up.
+   */
   static List<Observation> read(
       ClickHouseClient clickHouse, ApplicationProgress application, JsonNode gatewaySettings) {
     List<Observation> found = new ArrayList<>();
@@ -90,7 +99,8 @@ final class ClickHouseProbe {
       found.add(new ComponentHealth(Component.CLICKHOUSE, Health.UP));
     } catch (ClickHouseException e) {
       String problem = e.getMessage();
-      // Missing marks have the code of any C++ exception, so only the system's text tells.
+      // A missing marks file is reported with the generic code for C++ exceptions, so it can only
+      // be recognized by the operating system's error text.
       if (e.isRejected() && problem.contains("No such file or directory")) {
         found.add(new LostFiles());
         problem = Completeness.LOST_FILES + " " + problem;
@@ -121,7 +131,10 @@ final class ClickHouseProbe {
             size / 1e9));
   }
 
-  /** Warns of each source that worked and now gets only 401. It needs the gateway's refusals. */
+  /**
+   * Returns a warning for each source that used to deliver events and now gets only 401, according
+   * to the gateway's refusal counts.
+   */
   private static List<Observation> unauthorizedSources(
       ClickHouseClient clickHouse, JsonNode gatewaySettings) {
     List<Observation> found = new ArrayList<>();

@@ -20,15 +20,22 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Names each host whose clock differs from the others. Our own clock may be the wrong one, so the
- * median of all clocks counts as right. Brokers and TaskManagers do not tell their time.
+ * Finds the hosts whose clocks differ from the others. The local clock may be the wrong one, so the
+ * median of all clocks is taken as correct. Kafka brokers and TaskManagers are not checked, because
+ * they do not report their time.
  */
 final class ClockProbe {
 
-  /** Beyond this, the ages in the status mislead, because they mix the clocks of two hosts. */
+  /**
+   * The largest tolerated difference between clocks. Beyond it, the ages in the status become
+   * misleading, because they combine times from two hosts.
+   */
   private static final Duration MAX_DIFFERENCE = Duration.ofSeconds(30);
 
-  /** A gateway accepts signed timestamps within 5 minutes, and a delivery needs part of that. */
+  /**
+   * The largest difference at which a gateway's clock is only a warning. A gateway accepts signed
+   * timestamps within 5 minutes, and the delivery itself uses up part of that time.
+   */
   private static final Duration MAX_GATEWAY_DIFFERENCE = Duration.ofMinutes(4);
 
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -43,7 +50,7 @@ final class ClockProbe {
 
   private ClockProbe() {}
 
-  /** Asks the components that have responded before. */
+  /** Compares the clocks of the components that the status shows as responding. */
   static List<Concern> check(
       Status status,
       List<GatewayReading> gateways,
@@ -88,7 +95,10 @@ final class ClockProbe {
         .map(date -> DateTimeFormatter.RFC_1123_DATE_TIME.parse(date, Instant::from));
   }
 
-  /** Flink sends no Date header, but the duration of an unfinished job ends at its present time. */
+  /**
+   * Returns the JobManager's current time. Flink sends no Date header, so the time is computed as
+   * the start time of a running job plus its duration.
+   */
   private static Optional<Instant> flinkTime(URI flink) throws IOException {
     for (JsonNode job : JSON.readTree(Health.get(flink, "/jobs/overview").body()).path("jobs")) {
       if (job.path("end-time").asLong() < 0 && job.path("state").asText().equals("RUNNING")) {
@@ -111,7 +121,7 @@ final class ClockProbe {
             .toList();
     ClockReading lower = clocks.get((clocks.size() - 1) / 2);
     ClockReading upper = clocks.get(clocks.size() / 2);
-    // If half of the clocks disagree with the other half, ours decides.
+    // With an even number of clocks, take the middle one that is closer to our own.
     ClockReading median = lower.offset().abs().compareTo(upper.offset().abs()) <= 0 ? lower : upper;
     return clocks.stream()
         .filter(clock -> clock.differsFrom(median, MAX_DIFFERENCE))

@@ -4,18 +4,21 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * How far a host's clock is from ours.
+ * The measured offset of a host's clock from the local clock.
  *
- * @param host as the subject of a sentence, such as {@code the worker}
- * @param offset positive if its clock is ahead
- * @param uncertainty how much the true offset may be smaller or larger
+ * @param host the host's name as it appears in messages, such as {@code the worker}
+ * @param offset positive if the host's clock is ahead
+ * @param uncertainty the maximum error of the offset, in either direction
  */
 record ClockReading(String host, boolean isGateway, Duration offset, Duration uncertainty) {
 
-  /** A Date header leaves out the fraction of the second. */
+  /** The resolution of a reading, which is limited because a Date header has only whole seconds. */
   private static final Duration RESOLUTION = Duration.ofSeconds(1);
 
-  /** Compares a time that the host has read between our times {@code sent} and {@code received}. */
+  /**
+   * Creates a reading from the time that a host reported, given the local times at which the
+   * request was {@code sent} and the response was {@code received}.
+   */
   static ClockReading of(
       String host, boolean isGateway, Instant sent, Instant shown, Instant received) {
     Duration half = Duration.between(sent, received).abs().dividedBy(2);

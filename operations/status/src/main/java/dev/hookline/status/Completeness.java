@@ -26,11 +26,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether the metrics include every accepted event.
+ * The overall verdict on whether the metrics include every accepted event.
  *
- * @param title a few words
- * @param reason sentences, with what to do
- * @param until if the level is good, the time until which the audits have shown it, in ISO 8601
+ * @param title the verdict in a few words
+ * @param reason an explanation in sentences, including what to do
+ * @param until the time up to which audits have shown the data to be complete, in ISO 8601; null
+ *     unless the level is good
  */
 public record Completeness(Level level, String title, String reason, @Nullable String until) {
 
@@ -60,10 +61,16 @@ public record Completeness(Level level, String title, String reason, @Nullable S
 
   private static final double STARTUP_SECONDS = 30;
 
-  /** Twice the maximum of the worker's audit.interval. */
+  /**
+   * How far the audits may fall behind before the status warns. This is twice the maximum of the
+   * worker's audit.interval.
+   */
   private static final double MAX_COMPLETE_AGE_SECONDS = 1_200;
 
-  /** The job reads this many records in about a second. */
+  /**
+   * The largest lag that still counts as up to date. The job reads this many records in about a
+   * second.
+   */
   private static final double MAX_LAG_RECORDS = 1_000;
 
   private static final String UNKNOWN = "Status unknown";
@@ -86,9 +93,9 @@ public record Completeness(Level level, String title, String reason, @Nullable S
   }
 
   /**
-   * Decides the verdict, as a pure function of the status. The level is good only if an audit has
-   * passed, and the pipeline is working now. The application's progress in other organisations does
-   * not count.
+   * Evaluates a status for one organisation, as a pure function. The level is good only if an audit
+   * has passed and the pipeline is working now. The application's progress in other organisations
+   * is ignored.
    */
   public static Completeness of(Status status, String org) {
     Completeness cause = evaluate(status, org);

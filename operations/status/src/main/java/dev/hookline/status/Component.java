@@ -2,7 +2,10 @@ package dev.hookline.status;
 
 import java.util.Locale;
 
-/** What a {@link Status} reports on, in the order in which an event passes through. */
+/**
+ * A component whose health a {@link Status} reports, in the order in which an event passes through
+ * them.
+ */
 public enum Component {
   /** The port that receives webhooks. */
   GATEWAY,
@@ -13,7 +16,7 @@ public enum Component {
   OUTBOX,
   /** The JobManager's REST API. */
   FLINK,
-  /** Up if every task of the Flink job runs, and ClickHouse accepts its blocks. */
+  /** The Flink job. It is up if all its tasks are running and ClickHouse accepts its blocks. */
   JOB,
   CLICKHOUSE,
   WORKER;

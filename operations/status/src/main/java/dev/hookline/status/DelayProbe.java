@@ -10,12 +10,15 @@ import java.util.Optional;
 /** Finds out whether any accepted event has waited too long for the job. */
 public final class DelayProbe {
 
-  /** Below a minute, because the rows follow the job's commit, and the page caches the status. */
+  /**
+   * How long an accepted event may wait for the job. It is below a minute to leave time for the
+   * insert that follows the job's commit, and for the web page's cache of the status.
+   */
   public static final Duration MAX_DELAY = Duration.ofSeconds(50);
 
   private DelayProbe() {}
 
-  /** Asks the worker, which follows the job all the time. */
+  /** Asks the worker for the delay, which the worker monitors continuously. */
   static List<Observation> askWorker(URI worker, Health health) {
     Optional<String> report = health.responds() ? Health.body(worker, "/delay") : Optional.empty();
     if (report.isEmpty()) {
@@ -25,7 +28,7 @@ public final class DelayProbe {
     return report.get().isEmpty() ? List.of() : List.of(new Delay(report.get()));
   }
 
-  /** Without a worker, uses the lag that the reader has measured in Kafka. */
+  /** Derives the delay from the Kafka lag in the status, for installations without a worker. */
   static List<Observation> useLag(Status status) {
     Double seconds = status.figures().get(Figure.LAG_SECONDS);
     if (seconds == null) {

@@ -3,7 +3,10 @@ package dev.hookline.status;
 import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.Locale;
 
-/** A number of a {@link Status}. A condition, such as {@link #AUDIT_OK}, is 1 or 0. */
+/**
+ * A numeric value that a {@link Status} reports. Boolean values, such as {@link #AUDIT_OK}, are 1
+ * or 0.
+ */
 public enum Figure {
   ACCEPTED,
   ACCEPTED_PER_SECOND,

@@ -20,9 +20,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Reports the gateways' responses since their start, their settings, and their view of Kafka, Redis
- * and the outbox. The components show whether any gateway is ready, and each other gateway that is
- * not ready is a concern of its own.
+ * Reports the gateways' response counts since their start, their settings, and their view of Kafka,
+ * Redis and the outbox. The gateway components count as up if any gateway is ready. Each gateway
+ * that is not ready is then reported as a separate concern.
  */
 final class GatewayProbe {
 
@@ -33,7 +33,7 @@ final class GatewayProbe {
   /**
    * Creates a probe.
    *
-   * @param port the port for webhooks; if empty, only the admin ports count
+   * @param port the URL that receives webhooks; if empty, only the admin ports are checked
    * @param gateways at least one
    */
   GatewayProbe(Optional<URI> port, List<GatewayReading> gateways, Optional<String> expectedTopic) {
@@ -77,8 +77,8 @@ final class GatewayProbe {
   }
 
   /**
-   * Each listed URL needs a ready gateway. A further address of its host name is only a warning,
-   * because addresses come and go during a rolling update.
+   * Returns the verdict for a gateway that is not ready. It is only a warning if another address of
+   * the same configured URL is ready, because addresses come and go during a rolling update.
    */
   private Completeness notReady(GatewayReading gateway) {
     String title = "A gateway is not receiving";
@@ -92,7 +92,9 @@ final class GatewayProbe {
     return hasReadyPeer ? Completeness.warning(title, reason) : Completeness.bad(title, reason);
   }
 
-  /** Adds up a counter of the gateways that have responded. It is unknown if one lacks it. */
+  /**
+   * Sums a counter over the gateways that have responded. Returns empty if any of them lacks it.
+   */
   private Optional<Measurement> total(Figure figure, GatewaySeries counter) {
     List<Optional<Double>> counts =
         gateways.stream()
@@ -105,7 +107,10 @@ final class GatewayProbe {
         : Optional.of(new Measurement(figure, counts.stream().mapToDouble(Optional::get).sum()));
   }
 
-  /** Reads the health of each store. With an outbox, a gateway is ready even if Kafka is down. */
+  /**
+   * Returns the health of Kafka, the outbox and Redis as one gateway sees them. Readiness is only a
+   * fallback for Kafka's health, because a gateway with an outbox is ready even if Kafka is down.
+   */
   private Map<Component, Health> stores(GatewayReading gateway) {
     String unreachable = name(gateway) + " cannot reach it";
     Health byReadiness =
@@ -129,7 +134,10 @@ final class GatewayProbe {
     return earlier.isUp() ? next : earlier;
   }
 
-  /** A gateway stays ready during these failures, because all gateways may have them at once. */
+  /**
+   * Reports deliveries that fail with 503 or because of a wrong clock. The readiness probe does not
+   * show these failures, because they may affect all gateways at once.
+   */
   private List<Observation> failures(GatewayReading gateway) {
     List<Observation> found = new ArrayList<>();
     JsonNode failing = gateway.settings().path("failing");
@@ -205,8 +213,8 @@ final class GatewayProbe {
   }
 
   /**
-   * Returns the settings of one gateway, preferably of one that rejects its file, with the refusals
-   * of all.
+   * Returns the settings of one gateway, combined with the refusal counts of all gateways. It
+   * prefers a gateway that has rejected its settings file.
    */
   private Optional<JsonNode> mergeSettings() {
     List<JsonNode> all =

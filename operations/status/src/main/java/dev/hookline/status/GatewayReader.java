@@ -11,14 +11,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/** Finds the gateways behind the admin URLs, and asks them all. */
+/** Resolves the admin URLs to individual gateways, and queries each of them. */
 final class GatewayReader {
 
   private static final int MAX_THREADS = 16;
 
   private GatewayReader() {}
 
-  /** Asks the gateways in parallel, so that the timeouts of lost hosts do not add up. */
+  /** Queries the gateways in parallel, so that the timeouts of unreachable hosts do not add up. */
   static List<GatewayReading> readAll(List<URI> admins) {
     ExecutorService threads = Executors.newFixedThreadPool(MAX_THREADS);
     try {
@@ -39,13 +39,14 @@ final class GatewayReader {
     try {
       return List.of(InetAddress.getAllByName(listed.getHost()));
     } catch (UnknownHostException e) {
-      return List.of(); // the request reports it
+      return List.of(); // the request to the unresolved URL will report the error
     }
   }
 
   /**
-   * Returns one URL for each address of the host name. Only the preferred IP version counts,
-   * because a host with both is one gateway. An https URL stays, as its certificate needs the name.
+   * Returns one URL for each IP address of the host name. Only addresses of the preferred IP
+   * version are used, so that a dual-stack host counts as one gateway. An https URL is returned
+   * unchanged, because its certificate requires the host name.
    */
   static List<URI> addresses(URI listed, List<InetAddress> resolved) {
     List<InetAddress> hosts =

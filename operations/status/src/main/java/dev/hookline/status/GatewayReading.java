@@ -43,7 +43,10 @@ record GatewayReading(
     return new GatewayReading(listed, address, ready, metrics, settings, error);
   }
 
-  /** Converts a gauge to up or unknown: a timeout also gives 0. Returns empty if it is absent. */
+  /**
+   * Converts a reachability gauge into a health, or returns empty if the gauge is absent. The value
+   * 0 means unknown rather than down, because a timeout also causes it.
+   */
   Optional<Health> gauge(GatewaySeries series, String problem) {
     return series.sumIn(metrics).map(value -> value > 0 ? Health.UP : Health.unknown(problem));
   }

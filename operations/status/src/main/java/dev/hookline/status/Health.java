@@ -34,11 +34,11 @@ public record Health(State state, String problem) {
   /** The state of a component. */
   public enum State {
     UP,
-    /** It responds with an error. */
+    /** The component responds, but with an error. */
     NOT_READY,
-    /** It did not respond in time, so it is slow or down. */
+    /** The component did not respond in time, so it is either slow or down. */
     UNKNOWN,
-    /** The connection to it fails. */
+    /** The connection to the component fails. */
     DOWN;
 
     /** Returns the name used in text and JSON output, such as {@code not ready}. */
@@ -61,7 +61,7 @@ public record Health(State state, String problem) {
     return new Health(State.UNKNOWN, problem + "; it may be slow or down");
   }
 
-  /** Returns the health after a failed request. A timeout does not show that a server is down. */
+  /** Returns the health after a failed request: unknown after a timeout, and down otherwise. */
   static Health ofFailure(IOException failure, String problem) {
     return failure instanceof InterruptedIOException ? unknown(problem) : down(problem);
   }

@@ -17,12 +17,18 @@ import java.util.stream.Collectors;
 /** Reads the health of Flink and of the job, and the age of the job's last checkpoint. */
 final class JobProbe {
 
-  /** Checkpoints are seconds apart. */
+  /**
+   * The checkpoint age from which the job counts as not writing. Checkpoints are normally seconds
+   * apart.
+   */
   static final double MAX_CHECKPOINT_AGE_SECONDS = 60;
 
   private JobProbe() {}
 
-  /** Asks Flink; {@code withMetrics} adds the lag and the duplicates as the job counts them. */
+  /**
+   * Queries Flink. If {@code withMetrics} is set, it also reads the lag and the number of
+   * duplicates from the job's metrics.
+   */
   static List<Observation> read(FlinkClient client, Urls flink, boolean withMetrics) {
     List<Observation> found = new ArrayList<>();
     Health health = Health.ofHttp(client.respondingUrl(), "/overview");

@@ -10,7 +10,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Reads Kafka's health, the job's lag, and whether the topic survives a failure. */
+/** Reads Kafka's health and the job's lag, and checks the topic's replication and durability. */
 final class KafkaProbe {
 
   private KafkaProbe() {}

@@ -6,7 +6,10 @@ import dev.hookline.status.Observation.Measurement;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Reports the open {@link StoredLosses}. Its figures replace those of the {@link AuditProbe}. */
+/**
+ * Reports the unresolved {@link StoredLosses}. Its figures override those of the {@link
+ * AuditProbe}.
+ */
 final class LossProbe {
 
   private LossProbe() {}

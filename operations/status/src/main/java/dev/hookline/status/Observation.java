@@ -6,13 +6,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 
-/** One thing that a probe has found. A {@link Status} consists of those of all probes. */
+/** A single result of a probe. A {@link Status} consists of the observations of all probes. */
 public sealed interface Observation {
 
-  /** The health of a component, which replaces an earlier one. */
+  /** The health of a component. It overrides earlier observations of the same component. */
   record ComponentHealth(Component component, Health health) implements Observation {}
 
-  /** The value of a figure, which replaces an earlier one. */
+  /** The value of a figure. It overrides earlier measurements of the same figure. */
   record Measurement(Figure figure, double value) implements Observation {
     Measurement(Figure figure, long count) {
       this(figure, (double) count);
@@ -33,7 +33,10 @@ public sealed interface Observation {
     String text();
   }
 
-  /** Why events are missing although every component may be up. The first fault is the verdict. */
+  /**
+   * A reason why events are missing even though every component may be up. The first fault
+   * determines the status's verdict.
+   */
   record Fault(Completeness verdict) implements Listed {
     @Override
     public String text() {
@@ -41,7 +44,10 @@ public sealed interface Observation {
     }
   }
 
-  /** Why the status is not good. It ranks below faults, outages and later concerns of its level. */
+  /**
+   * A reason why the status is not good. Faults and outages take precedence over concerns. Among
+   * concerns, the most severe one wins, and the later one if they are equally severe.
+   */
   record Concern(Completeness verdict) implements Listed {
     @Override
     public String text() {
@@ -52,25 +58,28 @@ public sealed interface Observation {
   /** A problem that does not change the verdict. */
   record Warning(String text) implements Listed {}
 
-  /** A source that worked and now gets only 401. */
+  /** A warning that a source which used to deliver events now gets only 401. */
   record RefusalWarning(String text) implements Listed {}
 
-  /** A problem of a user's view. The web page shows it, so it must quote no payload. */
+  /**
+   * A problem with a user's materialized view. The web page shows it, so it must not quote a
+   * payload.
+   */
   record ViewWarning(String text) implements Observation {}
 
-  /** Accepted events may have waited too long. */
+  /** Reports that accepted events may have waited too long for the job. */
   record Delay(String reason) implements Observation {}
 
-  /** It is unknown whether accepted events wait. */
+  /** Reports that it is unknown whether accepted events are waiting for the job. */
   record UnknownDelay(String reason) implements Observation {}
 
-  /** The audits have checked every event that was accepted before this time. */
+  /** The time before which every accepted event has been audited. */
   record CompleteUntil(Instant time) implements Observation {}
 
   /** The derived table that was refreshed longest ago. */
   record OldestRefresh(String table, Instant time) implements Observation {}
 
-  /** Files of ClickHouse's tables are missing. */
+  /** Reports that data files of ClickHouse's tables are missing. */
   record LostFiles() implements Observation {}
 
   /** See {@link Status#jobState} and {@link Status#blockedTaskManager}. */

@@ -19,12 +19,15 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * Finds stalled partitions: records wait in them, and the job's committed offset does not move
- * although it completes checkpoints. A job that catches up moves its offsets, however late it is.
+ * Finds stalled Kafka partitions, which have unread records but whose committed offset does not
+ * advance although the job completes checkpoints. A job that is merely catching up is not affected,
+ * because its offsets advance however far behind it is.
  */
 public final class PartitionProbe {
 
-  /** How long records may wait without progress. A job gets as long after each start. */
+  /**
+   * How long records may wait without progress. It is also the grace period after the job starts.
+   */
   public static final Duration STALL_TIMEOUT = Duration.ofMinutes(1);
 
   private static final Duration WATCH_TIME = Duration.ofSeconds(20);
@@ -35,14 +38,20 @@ public final class PartitionProbe {
 
   private PartitionProbe() {}
 
-  /** Asks the worker, which follows the offsets all the time. */
+  /**
+   * Asks the worker for the stalled partitions, because the worker monitors the offsets
+   * continuously.
+   */
   static List<Observation> askWorker(URI worker, Status status) {
     return Health.body(worker, "/stalled-partitions")
         .map(numbers -> report(shouldProgress(status) ? numbers.lines().toList() : List.of()))
         .orElse(List.of());
   }
 
-  /** Without a worker, watches the offsets for a while if a record has waited too long. */
+  /**
+   * Watches the offsets for a while if a record has waited too long. It is used if there is no
+   * worker.
+   */
   static List<Observation> watch(KafkaConfig kafka, FlinkClient flink, Status status) {
     double lag = status.figures().getOrDefault(Figure.LAG_SECONDS, 0.0);
     if (lag < STALL_TIMEOUT.toSeconds() || !shouldProgress(status)) {
@@ -59,7 +68,11 @@ public final class PartitionProbe {
     }
   }
 
-  /** Returns early once all offsets have moved. They cannot move without a new checkpoint. */
+  /**
+   * Returns the partitions with unread records whose committed offset does not advance within the
+   * given time. It returns early once all have advanced. The result is empty if no new checkpoint
+   * completes, because offsets are committed only after a checkpoint.
+   */
   static List<String> stalledDuring(
       Duration time, WebhookLog log, Supplier<Optional<?>> latestCheckpoint)
       throws InterruptedException {
@@ -75,7 +88,10 @@ public final class PartitionProbe {
     return checkpoints.size() > 1 ? waiting.stream().map(Object::toString).toList() : List.of();
   }
 
-  /** If the job or ClickHouse is not up, the status already fails with the better reason. */
+  /**
+   * Returns whether the job can be expected to advance its offsets. If the job or ClickHouse is not
+   * up, the status already reports that, which is the more useful reason.
+   */
   private static boolean shouldProgress(Status status) {
     double uptime = status.figures().getOrDefault(Figure.RUNNING_SECONDS, Double.MAX_VALUE);
     return status.isUp(Component.JOB)

@@ -6,12 +6,12 @@ import dev.hookline.clients.clickhouse.Sql;
 import java.util.Optional;
 
 /**
- * Whether the data needs {@code hookline recover}. An audit cannot always tell, because it compares
- * only the records that Kafka still has. The state is stored in the database that it describes, so
- * every component reads the same, and it survives a restart.
+ * Whether the data needs {@code hookline recover}. An audit cannot always detect this, because it
+ * compares only the records that Kafka still has. The state is stored in ClickHouse itself, so all
+ * components see the same value, and it survives a restart.
  */
 public enum RecoveryState {
-  /** The database was created after the job had run. */
+  /** The database was created after the job had already run, so earlier events are missing. */
   DATABASE_LOST,
   /** A recovery is running, or was interrupted. */
   UNFINISHED,
@@ -43,7 +43,7 @@ public enum RecoveryState {
     }
   }
 
-  /** Makes this the current state. */
+  /** Stores this value as the current state. */
   public void store(ClickHouseClient writer) {
     writer.execute(INSERT.bind("state", name()));
   }

@@ -18,8 +18,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Finds a block that ClickHouse keeps rejecting, and blocks that an operator has skipped. Flink
- * calls such a job RUNNING while a sink retries, and between two restarts.
+ * Finds blocks that ClickHouse keeps rejecting, and blocks that an operator has skipped. The job's
+ * state does not reveal a rejected block, because Flink reports RUNNING while a sink retries and
+ * between restarts.
  */
 final class SinkProbe {
 
@@ -31,10 +32,16 @@ final class SinkProbe {
   private static final String INEXACT_VIEW =
       "a materialized view may count rows twice or miss them: %s. See sink-clickhouse/docs/materialized-views.md, or replace the view with a derived table (docs/read/typed-tables.md#derived-tables)";
 
-  /** A sink that retries holds up checkpoints. A shorter delay is harmless. */
+  /**
+   * The checkpoint age from which a retrying sink counts as blocked. Retries hold up checkpoints,
+   * but a shorter delay is harmless.
+   */
   private static final Duration MAX_CHECKPOINT_AGE = Duration.ofSeconds(5);
 
-  /** After a restart, checkpoints may complete before the job reaches the rejected rows again. */
+  /**
+   * How long a failure still counts even if a checkpoint has completed since. After a restart,
+   * checkpoints may complete before the job reaches the rejected rows again.
+   */
   private static final Duration RECENT_FAILURE = Duration.ofSeconds(10);
 
   /**
@@ -58,7 +65,7 @@ final class SinkProbe {
         .flatMap(metric -> metric.value().lines())
         .forEach(view -> found.add(new ViewWarning(INEXACT_VIEW.formatted(view))));
     if (status.last(LostFiles.class).isPresent()) {
-      // Replaces the sink's error, which offers to skip the block.
+      // Override the sink's error, which would suggest skipping the block.
       found.add(
           new ComponentHealth(
               Component.JOB, Health.notReady("ClickHouse must be recovered first")));
@@ -104,7 +111,10 @@ final class SinkProbe {
         .map(failure -> new Block(failure.cause().split(NOT_WRITTEN, 2)[1], failure.taskManager()));
   }
 
-  /** Counts the skipped blocks. All subtasks of a sink count the files of the same directory. */
+  /**
+   * Counts the skipped blocks. It takes the maximum over a sink's subtasks rather than the sum,
+   * because they all count the files of the same directory.
+   */
   private static List<Observation> skipped(List<SubtaskMetric> metrics) {
     List<Observation> found = new ArrayList<>();
     Map<String, Long> bySink = new HashMap<>();

@@ -30,7 +30,7 @@ public final class StatusReader {
   /**
    * Creates a reader, without connecting to any server.
    *
-   * @param gateway the port for webhooks; if empty, only the admin ports are checked
+   * @param gateway the URL that receives webhooks; if empty, only the admin ports are checked
    * @param admins the gateways' admin ports; each address of a host name is asked
    * @param kafka if empty, the gateway reports Kafka's health and Flink reports the lag, so that
    *     the console needs no credentials for Kafka
@@ -59,10 +59,10 @@ public final class StatusReader {
     return read(APPLICATION);
   }
 
-  /** Like {@link #read()}, with another application than that on the class path. */
+  /** Like {@link #read()}, but uses the given application instead of the one on the class path. */
   public Status read(ApplicationProgress application) {
     FlinkClient client = new FlinkClient(flink, FLINK_TIMEOUT);
-    // The job comes first and its sinks last: Flink fetches their metrics in between.
+    // Probe the job first and its sinks last, which gives Flink time to fetch the sinks' metrics.
     Status status = new Status(JobProbe.read(client, flink, /* withMetrics= */ kafka.isEmpty()));
     List<GatewayReading> gateways = GatewayReader.readAll(admins.all());
     status = status.with(new GatewayProbe(gateway, gateways, kafka.map(KafkaConfig::topic)).read());
@@ -70,7 +70,7 @@ public final class StatusReader {
     if (kafka.isPresent()) {
       status = status.with(KafkaProbe.read(kafka.get(), status));
     }
-    // Like the topic, these are checked only for the command: the web page reads too often.
+    // Like the Kafka checks, these run only for the command, because the web page polls too often.
     if (kafka.isPresent() && status.isUp(Component.CLICKHOUSE)) {
       status = status.with(warning(BalancerProbe.check(clickHouse)));
       status = status.with(warning(SyncProbe.checkTables(clickHouse)));

@@ -7,14 +7,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The stored rows that have vanished from ClickHouse, as the audit last found them. A loss is open
- * until it is repaired or accepted.
+ * The stored rows that have vanished from ClickHouse, as the audit last found them. A loss counts
+ * as open until an operator repairs or accepts it.
  *
  * @param events the number of events whose loss is open
  * @param partitions the ids of their partitions of {@code normalized_events}, in ascending order
  * @param acceptedPartitions the ids of the partitions that lack events whose loss was accepted
  * @param tables the other tables that have an open loss, because a part was detached
- * @param lastIntactBackup the newest backup during which no loss was open; empty if none is known
+ * @param lastIntactBackup the newest backup that was taken while no loss was open; empty if none is
+ *     known
  */
 public record StoredLosses(
     long events,
@@ -23,7 +24,7 @@ public record StoredLosses(
     List<String> tables,
     String lastIntactBackup) {
 
-  /** Nothing has vanished. */
+  /** The state in which nothing has vanished. */
   public static final StoredLosses NONE = new StoredLosses(0, List.of(), List.of(), List.of(), "");
 
   private static final int MAX_LISTED = 5;

@@ -9,12 +9,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Warns of data that has one copy and is not synced to the disk. There is no warning if the user
- * may not read the settings. Also warns of replicas that Kafka does not keep in sync.
+ * Warns about data that a power cut could lose, because it is neither replicated nor synced to
+ * disk, and about Kafka replicas that are out of sync. There is no warning if the user may not read
+ * the settings.
  */
 final class SyncProbe {
 
-  /** A table's own value of a setting takes precedence over the server's. */
+  /**
+   * Selects the fsync settings that are off for any unreplicated table. A table's own value takes
+   * precedence over the server's.
+   */
   private static final String MISSING_SETTINGS =
       """
       SELECT DISTINCT s.name || ' = 1' AS setting
@@ -42,7 +46,10 @@ final class SyncProbe {
     }
   }
 
-  /** The log must have read its ends. */
+  /**
+   * Returns a warning for each broker that is out of sync. The log must already have read its end
+   * offsets.
+   */
   static List<String> checkReplicas(WebhookLog log, String topic) {
     return log.brokersOutOfSync().stream()
         .map(

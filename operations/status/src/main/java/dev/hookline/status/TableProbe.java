@@ -20,8 +20,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Finds the users' tables that are broken or lag. ClickHouse lists them, and the worker knows their
- * progress.
+ * Finds the users' tables that are broken or lagging. It gets the list of tables from ClickHouse,
+ * and their progress from the worker.
  */
 final class TableProbe {
 
@@ -33,7 +33,7 @@ final class TableProbe {
 
   private TableProbe() {}
 
-  /** Reads the tables. Without a worker, none of them is known to be up to date. */
+  /** Reads the state of the tables. Without a worker, none of them is known to be up to date. */
   static List<Observation> read(ClickHouseClient clickHouse, Optional<URI> worker) {
     try {
       String progress = worker.flatMap(address -> Health.body(address, "/tables")).orElse("[]");

@@ -15,7 +15,10 @@ import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Reads the worker's tasks and the outbox's backlog. So no reader needs access to PostgreSQL. */
+/**
+ * Reads the worker's tasks and the outbox's backlog from the worker's HTTP port, so that reading
+ * the status needs no access to PostgreSQL.
+ */
 public final class WorkerProbe {
 
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -27,7 +30,10 @@ public final class WorkerProbe {
     this.worker = worker;
   }
 
-  /** Returns the destinations, rules and latest messages, or an object with a {@code problem}. */
+  /**
+   * Returns the alert destinations, rules and latest messages as JSON. If the worker does not
+   * provide them, returns an object with a {@code problem} field.
+   */
   public JsonNode alerts() {
     try {
       Http.Response response = Health.get(worker, "/alerts");
@@ -42,7 +48,10 @@ public final class WorkerProbe {
     return JSON.createObjectNode().put("problem", text);
   }
 
-  /** Asks the worker. What the status already knows of Kafka and the outbox takes precedence. */
+  /**
+   * Queries the worker. Values about Kafka and the outbox that the status already has take
+   * precedence over the worker's.
+   */
   List<Observation> read(Status status) {
     Health health = Health.ofHttp(worker, "/readyz");
     List<Observation> found = new ArrayList<>(DelayProbe.askWorker(worker, health));
@@ -61,7 +70,7 @@ public final class WorkerProbe {
           found.add(new Warning(name + ": " + detail));
         }
       }
-      // A reader with access to Kafka has a newer value.
+      // If the status was read directly from Kafka, it already has a more recent expiry time.
       if (!status.figures().containsKey(Figure.LAG_SECONDS)) {
         Http.Response expiry = Health.get(worker, "/unread-expiry");
         if (expiry.body().matches("[0-9]+")) {

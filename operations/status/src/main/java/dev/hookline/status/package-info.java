@@ -1,4 +1,4 @@
-/** The status of an installation, for the command and the web page. */
+/** Probes the components of an installation, for {@code hookline status} and the web page. */
 @NullMarked
 package dev.hookline.status;
 

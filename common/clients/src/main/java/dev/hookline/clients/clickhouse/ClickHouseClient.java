@@ -34,12 +34,12 @@ import org.apache.hc.core5.http.io.entity.StringEntity;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The client of ClickHouse's HTTP interface. Only the sink has its own client. Every method throws
- * {@link ClickHouseException} if it gets no complete result, and none retries. Thread-safe.
+ * A client of ClickHouse's HTTP interface, used by everything except the Flink sink. Methods do not
+ * retry, and throw {@link ClickHouseException} unless they get a complete result. Thread-safe.
  */
 public final class ClickHouseClient {
 
-  /** {@link #query} fails if the result has more rows. */
+  /** The maximum number of rows in a result of {@link #query}, which fails if there are more. */
   public static final int MAX_ROWS = 10_000;
 
   private static final int MAX_RESULT_BYTES = 4 << 20;
@@ -47,7 +47,7 @@ public final class ClickHouseClient {
   private static final int MAX_CONCURRENT_QUERIES = 4;
   private static final Duration DEFAULT_TIMEOUT = Duration.ofMinutes(5);
 
-  /** Lets the server report its own timeout before the socket times out. */
+  /** Added to the socket timeout, so that the server can report its own timeout first. */
   private static final Duration NETWORK_MARGIN = Duration.ofSeconds(2);
 
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -106,8 +106,8 @@ public final class ClickHouseClient {
   }
 
   /**
-   * Returns a client whose timeout the server enforces too. Otherwise a statement of the writer
-   * goes on after its client has given up, beside the retry.
+   * Returns a client whose timeout the server enforces too. Without that, a statement keeps running
+   * after the client has given up, and overlaps with its retry.
    */
   public ClickHouseClient withServerTimeout() {
     return new ClickHouseClient(
@@ -120,7 +120,6 @@ public final class ClickHouseClient {
         url, user, password, database, timeout, Map.copyOf(settings), hasServerTimeout);
   }
 
-  /** Returns the address of the server. */
   public URI url() {
     return url;
   }
@@ -134,11 +133,11 @@ public final class ClickHouseClient {
    * Runs one statement, and returns its result for the caller to close. The server streams a result
    * over 4 MiB. If the statement then fails, reading the result throws an IOException.
    *
-   * @param format applies unless the statement names one
+   * @param format the output format, unless the statement has a FORMAT clause
    */
   public InputStream run(Sql sql, String format) {
-    // The rows of an arbitrary format cannot be counted, so the result must bypass the server's
-    // disk.
+    // A result that the server buffers on a full disk is silently truncated. We cannot count the
+    // rows of an arbitrary format to detect that, so the buffering is turned off.
     return post(sql, format, Map.of("wait_end_of_query", "0")).body();
   }
 
@@ -147,7 +146,7 @@ public final class ClickHouseClient {
     text(sql, "TSV");
   }
 
-  /** Like {@link #text(Sql, String)}, for a statement without values. */
+  /** Like {@link #text(Sql, String)}, for a statement without parameters. */
   public String text(String sql, String format) {
     return text(Sql.of(sql), format);
   }
@@ -179,9 +178,9 @@ public final class ClickHouseClient {
   /**
    * Runs a SELECT whose result fits into memory, and returns its rows.
    *
-   * <p>The column {@code repo_id} fills the record's component {@code repoId}. An array fills a
-   * List, a map a Map, a named tuple a record, and a time of any zone an Instant. A UInt64 keeps
-   * its bits in a long. NULL, nan and inf are null. Invalid UTF-8 becomes U+FFFD.
+   * <p>Columns map to record components by name, such as {@code repo_id} to {@code repoId}. An
+   * array becomes a List, a map a Map, a named tuple a record, and a time an Instant. A UInt64
+   * keeps its bits in a long. NULL, nan and inf are null. Invalid UTF-8 becomes U+FFFD.
    *
    * @param type a record; or, for a single column, the type of its values
    * @throws IllegalStateException if a column or a component has no counterpart, or a value does
@@ -211,8 +210,9 @@ public final class ClickHouseClient {
   }
 
   /**
-   * Like {@link #forEach}, for a SELECT that reads personal data as {@code (SELECT strings FROM
-   * private)}. A server logs the values of parameters, but not the rows of such an external table.
+   * Like {@link #forEach}, but sends the strings as an external table, which the query reads as
+   * {@code (SELECT strings FROM private)}. Use it for personal data, because the server logs query
+   * parameters but not the rows of an external table.
    */
   public <T> void forEachWithPrivate(
       Sql sql, List<String> strings, Class<T> type, Consumer<T> reader) {
@@ -227,8 +227,8 @@ public final class ClickHouseClient {
   }
 
   /**
-   * Runs a SELECT for an interactive user. The server enforces the timeout. The result may have
-   * {@link #MAX_ROWS} rows and 4 MiB. Four such queries run at a time, and others wait.
+   * Runs a SELECT for an interactive user, with a timeout that the server enforces. The result is
+   * limited to {@link #MAX_ROWS} rows and 4 MiB. At most four such queries run at a time.
    *
    * @return an object with {@code meta} (the columns) and {@code data} (an object for each row)
    */
@@ -313,13 +313,13 @@ public final class ClickHouseClient {
   }
 
   /**
-   * On a full disk the server sends only the part of a result that it kept in memory, with status
-   * 200. Its summary still counts all rows.
+   * Fails if fewer rows arrived than the response's summary header counts. On a full disk, the
+   * server sends only the part of the result that it kept in memory, but with status 200.
    */
   private void requireAllRows(Http.StreamedResponse response, long rows) throws IOException {
     String summary = response.headers().getOrDefault("x-clickhouse-summary", "{}");
     long expectedRows = JSON.readTree(summary).path("result_rows").asLong();
-    // The part in memory is never empty. An INSERT sends no rows, but counts those that it wrote.
+    // A truncated result is never empty, whereas an INSERT sends no rows but has a row count.
     if (rows > 0 && rows < expectedRows) {
       throw truncated(rows + " of " + expectedRows + " rows", null);
     }
@@ -341,9 +341,9 @@ public final class ClickHouseClient {
     // With these two settings a failure has an error status, instead of a truncated 200.
     arguments.putIfAbsent("wait_end_of_query", "1");
     arguments.put("http_write_exception_in_output_format", "0");
-    // The server keeps this much of a result in memory. While it waits, the rest goes to its disk.
+    // The server buffers this much of a result in memory, and the rest on its disk.
     arguments.put("buffer_size", Integer.toString(MAX_RESULT_BYTES));
-    // Otherwise an abandoned query of the analyst would go on filling temporary files.
+    // Otherwise an abandoned read-only query would keep writing temporary files.
     arguments.put("cancel_http_readonly_queries_on_client_close", "1");
     arguments.put("database", database);
     arguments.put("default_format", format);

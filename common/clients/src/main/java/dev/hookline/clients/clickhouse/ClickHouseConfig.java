@@ -11,8 +11,8 @@ import java.util.Optional;
  *
  * @param url the URL of the HTTP interface
  * @param database the database with Hookline's tables
- * @param auditorPassword only for a process that reads payloads
- * @param writerPassword only for a process that writes
+ * @param auditorPassword needed only by a process that reads payloads
+ * @param writerPassword needed only by a process that writes
  * @param queryTimeout how long one query of the analyst or the auditor may take
  */
 public record ClickHouseConfig(
@@ -23,7 +23,6 @@ public record ClickHouseConfig(
     Optional<Secret> writerPassword,
     @Setting(value = "10s", min = "1s", max = "1min") Duration queryTimeout) {
 
-  /** The default database. */
   public static final String DEFAULT_DATABASE = "hookline";
 
   /** The user of the worker and of the commands that write. */

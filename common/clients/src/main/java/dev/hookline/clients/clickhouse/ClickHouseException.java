@@ -9,24 +9,27 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** A statement has no result: ClickHouse is unreachable, timed out, or rejected it. */
+/**
+ * Thrown if a statement has no result, because ClickHouse is unreachable, timed out, or rejected
+ * the statement. The error codes are those of ClickHouse's {@code ErrorCodes.cpp}.
+ */
 public final class ClickHouseException extends HooklineException {
 
   private static final long serialVersionUID = 1L;
 
-  /** The user lacks a privilege. The codes are those of ClickHouse's {@code ErrorCodes.cpp}. */
+  /** The error code if the user lacks a privilege. */
   public static final int ACCESS_DENIED = 497;
 
-  /** The statement names a column that does not exist. */
+  /** The error code if the statement names a column that does not exist. */
   public static final int UNKNOWN_IDENTIFIER = 47;
 
-  /** The statement names a table or view that does not exist. */
+  /** The error code if the statement names a table or view that does not exist. */
   public static final int UNKNOWN_TABLE = 60;
 
-  /** The statement ran longer than {@code max_execution_time}. */
+  /** The error code if the statement ran longer than {@code max_execution_time}. */
   public static final int TIMEOUT_EXCEEDED = 159;
 
-  /** UNKNOWN_USER, WRONG_PASSWORD, REQUIRED_PASSWORD and AUTHENTICATION_FAILED. */
+  /** The codes of UNKNOWN_USER, WRONG_PASSWORD, REQUIRED_PASSWORD and AUTHENTICATION_FAILED. */
   private static final Set<Integer> AUTHENTICATION_FAILED = Set.of(192, 193, 194, 516);
 
   private static final Pattern CODE = Pattern.compile("\\bCode: (\\d{1,9})\\b");
@@ -43,7 +46,7 @@ public final class ClickHouseException extends HooklineException {
     this.code = code;
   }
 
-  /** Reports a response with an error status, whose body starts with {@code error}. */
+  /** Creates the exception for an error response, whose body starts with {@code error}. */
   static ClickHouseException ofResponse(
       URI url, String user, Http.StreamedResponse response, String error) {
     if (PROXY_STATUSES.contains(response.status())
@@ -63,7 +66,7 @@ public final class ClickHouseException extends HooklineException {
     return new ClickHouseException("ClickHouse rejected the query: " + error, true, code, null);
   }
 
-  /** Reports any other reason why there is no result. */
+  /** Creates the exception for any failure other than a rejected statement, such as an outage. */
   static ClickHouseException unavailable(String message, @Nullable Throwable cause) {
     return new ClickHouseException(message, false, 0, cause);
   }

@@ -12,13 +12,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Literals {
 
-  /** As ClickHouse prints a DateTime64(3, 'UTC'). */
+  /** Formats a time as ClickHouse prints a {@code DateTime64(3, 'UTC')}. */
   public static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss.SSS").withZone(ZoneOffset.UTC);
 
   /**
-   * The NULL that removes a text. A constant NULL in a mutation or in {@code if} only sets the
-   * flag, and {@code assumeNotNull} still reads the text.
+   * An SQL expression for NULL that also overwrites the string in a nullable column. A plain NULL
+   * in a mutation or in {@code if} only sets the null flag, so {@code assumeNotNull} could still
+   * read the old string.
    */
   public static final String NULL_TEXT = "nullIf(materialize(''), '')";
 

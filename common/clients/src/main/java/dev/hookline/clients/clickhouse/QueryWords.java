@@ -28,8 +28,9 @@ public final class QueryWords {
   private QueryWords() {}
 
   /**
-   * Returns the words of a query and of all views below it. They include its tables, and those of
-   * another database also as {@code database.table}.
+   * Returns the words in a query and, recursively, in the definitions of the views that it names.
+   * The result is a superset of the tables that the query reads. A qualified name is also included
+   * as {@code database.table}.
    */
   public static Set<String> of(String sql, ClickHouseClient clickHouse) {
     Set<String> words = new HashSet<>();

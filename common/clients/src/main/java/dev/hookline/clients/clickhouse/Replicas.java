@@ -9,12 +9,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * The statements that differ for replicated tables. All clients must use the same replica. Tables
- * are named without quotes, and are in the client's database.
+ * Runs the operations that need different SQL on replicated tables than on a single server. All
+ * clients must use the same replica. Table names are passed without quotes, and refer to the
+ * client's database.
  */
 public final class Replicas {
 
-  /** The hashes of one mutation must fit into one bound value, which is at most 128 KiB. */
+  /** The maximum number of row hashes per mutation, so that they fit into a 128 KiB parameter. */
   private static final int MAX_HASHES = 3_000;
 
   private static final Duration INSERT_TIMEOUT = Duration.ofMinutes(1);
@@ -22,7 +23,7 @@ public final class Replicas {
   private static final Pattern REPLICATED =
       Pattern.compile("^Replicated(\\w+\\()'[^']*', '[^']*'(?:, )?");
 
-  /** Captures the table of an insert, with its database and its quotes. */
+  /** Captures the table name in an INSERT statement, including any database name and quotes. */
   private static final String INSERT_TARGET =
       "(?i)INSERT\\s+INTO\\s+(?:TABLE\\s+)?((?:`[^`]*`|\"[^\"]*\"|[\\w.])+)";
 
@@ -35,7 +36,7 @@ public final class Replicas {
 
   private Replicas() {}
 
-  /** Turns a table's {@code engine_full} into that of a table on one server. */
+  /** Converts a table's {@code engine_full} to the equivalent engine without replication. */
   public static String localEngine(String engine) {
     return REPLICATED.matcher(engine).replaceFirst("$1");
   }
@@ -54,7 +55,7 @@ public final class Replicas {
                 .formatted(quote(name), quote(table), localEngine, uniqueParts)));
   }
 
-  /** Runs a statement that waits for a mutation. On replicas, it fails if the mutation stalls. */
+  /** Runs a synchronous mutation. On a replicated table, it fails if the mutation stalls. */
   public static void mutate(ClickHouseClient writer, String table, Sql mutation) {
     if (engine(writer, table).startsWith("Replicated")) {
       WatchedMutation.run(writer, table, mutation, MAX_MUTATION_IDLE);
@@ -66,7 +67,8 @@ public final class Replicas {
   /**
    * Deletes rows, and waits for all replicas. Idempotent.
    *
-   * @param condition SQL that may read other tables, also those that only this server has
+   * @param condition an SQL condition, which may read other tables, even tables that exist on this
+   *     server only
    */
   public static void delete(ClickHouseClient writer, String table, String condition) {
     if (engine(writer, table).startsWith("Replicated")) {
@@ -77,8 +79,9 @@ public final class Replicas {
   }
 
   /**
-   * Like {@link #delete}, but evaluates the condition on this server, and identifies each row by
-   * its hash. Each replica runs a mutation by itself, so a mutation must not read another table.
+   * Deletes the rows that match a condition, by first selecting their hashes on this server and
+   * then deleting by hash. Each replica runs a mutation on its own, so the mutation itself must not
+   * read another table.
    *
    * @param partitionId the only partition to change; empty for all
    * @param label a text by which to recognise the mutations in {@code system.mutations}
@@ -110,9 +113,9 @@ public final class Replicas {
   }
 
   /**
-   * Waits until the running inserts into some tables have ended. A replicated table numbers a block
-   * before it becomes visible. So a block can appear behind the highest number that a reader has
-   * seen.
+   * Waits for the inserts that are now running into the given tables. A replicated table assigns a
+   * block number before the block becomes visible, so a running insert can still add a block below
+   * the highest number that a reader has seen.
    *
    * @throws HooklineException after one minute
    */
@@ -132,8 +135,8 @@ public final class Replicas {
   }
 
   /**
-   * Returns an expression that hashes all stored columns as text, because the hash of a NULL is
-   * NULL.
+   * Returns an SQL expression that hashes all stored columns of a row. The columns are converted to
+   * text first, because the hash of a NULL is NULL.
    */
   private static String rowHash(ClickHouseClient client, String table) {
     Sql columns =

@@ -13,7 +13,7 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.Map;
 
-/** Converts a row in the format JSONEachRow, as {@link ClickHouseClient#list} describes. */
+/** Maps a JSONEachRow row to a Java value, as {@link ClickHouseClient#list} describes. */
 final class RowMapper {
 
   private static final ObjectMapper JSON =
@@ -50,7 +50,7 @@ final class RowMapper {
     }
   }
 
-  /** Jackson alone rejects a UInt64 above {@link Long#MAX_VALUE}. */
+  /** Reads a UInt64 above {@link Long#MAX_VALUE} into a long, which Jackson would reject. */
   private static final class UnsignedLongs extends JsonParserDelegate {
     UnsignedLongs(JsonParser parser) {
       super(parser);
@@ -66,7 +66,8 @@ final class RowMapper {
 
   /** Returns the query settings with which the server writes rows for {@code type}. */
   static Map<String, String> settings(Class<?> type) {
-    // The format also changes toString(tuple(time)), whose hash must be the same in a mutation.
+    // Strings keep the default time format, because the setting also affects toString(tuple(time)).
+    // A row hash that is selected here must equal the hash that a mutation computes.
     String timeFormat = type == String.class ? "simple" : "iso";
     return Map.of(
         "date_time_output_format", timeFormat,

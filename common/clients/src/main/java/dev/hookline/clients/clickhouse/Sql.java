@@ -37,7 +37,7 @@ public record Sql(String text, Map<String, String> parameters) {
     parameters = Map.copyOf(parameters);
   }
 
-  /** Returns a statement that has no values yet. */
+  /** Returns a statement with no parameters bound yet. */
   public static Sql of(String text) {
     return new Sql(text, Map.of());
   }
@@ -69,7 +69,7 @@ public record Sql(String text, Map<String, String> parameters) {
     return with(name, of(sql));
   }
 
-  /** Replaces <code>${name}</code> by trusted SQL, and keeps the values of both. */
+  /** Replaces <code>${name}</code> by trusted SQL, and keeps the parameters of both statements. */
   public Sql with(String name, Sql sql) {
     Map<String, String> bound = new HashMap<>(parameters);
     bound.putAll(sql.parameters);
@@ -77,7 +77,8 @@ public record Sql(String text, Map<String, String> parameters) {
   }
 
   /**
-   * Returns an upper bound of the bytes of a parameter, with room for escapes: its length in a URL.
+   * Returns the URL-encoded length of a parameter, which is an upper bound on its size in bytes
+   * after escaping.
    */
   public static int encodedLength(String parameter) {
     return URLEncoder.encode(parameter, StandardCharsets.UTF_8).length();
@@ -85,10 +86,11 @@ public record Sql(String text, Map<String, String> parameters) {
 
   /** Returns the statement and its values as a request body, because proxies refuse long URLs. */
   MultipartEntityBuilder toForm() {
-    // A value that knew the boundary could end its field.
+    // The boundary is random, because a value that contains it could end its field early.
     MultipartEntityBuilder form =
         MultipartEntityBuilder.create().setBoundary(UUID.randomUUID().toString());
-    // The limit of a value applies to each field. The server joins all fields named "query".
+    // The size limit applies to each form field, so a long statement is split. The server
+    // concatenates all fields named "query".
     byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
     for (int start = 0; start < bytes.length; start += MAX_VALUE_LENGTH) {
       int end = Math.min(bytes.length, start + MAX_VALUE_LENGTH);

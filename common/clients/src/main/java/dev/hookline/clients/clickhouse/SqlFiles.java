@@ -16,7 +16,8 @@ import java.util.stream.Stream;
 /**
  * A directory of SQL files in a module's resources.
  *
- * @param owner any class of the module. Another jar may have a directory of the same name
+ * @param owner any class of the module; it selects the jar, because several jars may have a
+ *     directory of this name
  * @param directory relative to the root of the resources, such as {@code panels}
  */
 public record SqlFiles(Class<?> owner, String directory) {

@@ -38,7 +38,7 @@ public final class SqlTemplate {
   }
 
   /**
-   * Adds an identifier, such as a database's name.
+   * Binds a placeholder to an identifier, such as a database's name.
    *
    * @throws IllegalArgumentException if it is not an identifier
    */
@@ -47,12 +47,12 @@ public final class SqlTemplate {
     return sql(name, value);
   }
 
-  /** Adds a value as a string literal. It is for DDL, which takes no query parameters. */
+  /** Binds a placeholder to a string literal. Use it for DDL, which takes no query parameters. */
   public SqlTemplate text(String name, String value) {
     return sql(name, Literals.of(value));
   }
 
-  /** Adds SQL from a trusted source. */
+  /** Binds a placeholder to SQL from a trusted source, without any escaping. */
   public SqlTemplate sql(String name, String sql) {
     Map<String, String> copy = new HashMap<>(values);
     copy.put(name, sql);

@@ -9,8 +9,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Runs a mutation, and stops waiting if it makes no progress. After an insert has missed its
- * quorum, a replica waits for that part for ever, and reports no error.
+ * Runs a mutation, and stops waiting if it makes no progress. That happens after an insert has
+ * missed its quorum: a replica then waits for the insert's part forever, and reports no error.
  */
 public final class WatchedMutation {
   private static final String MERGES =
@@ -24,11 +24,11 @@ public final class WatchedMutation {
   private WatchedMutation() {}
 
   /**
-   * Runs a statement that waits for a mutation of {@code table}.
+   * Runs a synchronous mutation of {@code table}.
    *
-   * @param maxIdle how long this server may do no work on the table. The time that it has worked is
-   *     added, because another replica may be slower.
-   * @throws HooklineException after that time; the mutation stays on the server
+   * @param maxIdle how long to wait while this server merges or mutates no part of the table. Each
+   *     second of work extends the limit by a second, because another replica may be slower.
+   * @throws HooklineException if the limit is exceeded; the mutation is not cancelled
    */
   public static void run(ClickHouseClient writer, String table, Sql mutation, Duration maxIdle) {
     FutureTask<Void> statement = new FutureTask<>(() -> writer.execute(mutation), null);

@@ -25,7 +25,7 @@ public final class FlinkClient {
 
   private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(10);
 
-  /** Flink rejects a request line above 4,096 characters, and a metric's id has up to 120. */
+  /** Keeps the request line within Flink's 4,096 characters, given ids of up to 120 each. */
   private static final int MAX_METRICS_PER_REQUEST = 25;
 
   private static final Pattern SINK = Pattern.compile(": (Writer|Committer)");
@@ -47,13 +47,13 @@ public final class FlinkClient {
     this(urls, DEFAULT_TIMEOUT);
   }
 
-  /** Creates such a client of one JobManager. */
+  /** Creates a client of a single JobManager, with a timeout of 10 s for each request. */
   public FlinkClient(URI url) {
     this(Urls.of(url));
   }
 
   /**
-   * The job.
+   * The id and state of the cluster's job.
    *
    * @param id 32 hex digits
    * @param state Flink's name, such as {@code RUNNING}, {@code RESTARTING}, {@code INITIALIZING}
@@ -74,17 +74,15 @@ public final class FlinkClient {
   /**
    * The number of completed checkpoints since a leader submitted the job.
    *
-   * @param submittedAt identifies that submission: its time in ms, by the leader's clock
+   * @param submittedAt the job's start time in epoch milliseconds, which identifies the submission
    */
   public record CheckpointCount(long submittedAt, long completed) {}
 
   /**
    * A completed checkpoint.
    *
-   * @param id its number
-   * @param triggeredAt when it was started
    * @param completedAt when the last task had confirmed it
-   * @param stateBytes how large the whole state is
+   * @param stateBytes the size of the full state
    */
   public record CompletedCheckpoint(
       long id, Instant triggeredAt, Instant completedAt, long stateBytes) {}
@@ -92,7 +90,7 @@ public final class FlinkClient {
   /**
    * One task of the job.
    *
-   * @param subtask 0 and up
+   * @param subtask the subtask's index, from 0
    * @param state Flink's name, such as {@code RUNNING} or {@code INITIALIZING}
    * @param taskManager the resource id of its TaskManager; empty while it is not deployed
    */
@@ -102,7 +100,7 @@ public final class FlinkClient {
    * A metric of one subtask.
    *
    * @param group the operator's name, and any metric groups below it
-   * @param path of the subtask in the REST API
+   * @param path the subtask's path in the REST API
    */
   public record SubtaskMetric(String group, String name, String value, String path) {}
 
@@ -150,7 +148,7 @@ public final class FlinkClient {
     return new Job(newest.path("jid").asText(), state, state.equals("RUNNING") && allTasksRunning);
   }
 
-  /** Returns the job if all its tasks run. Otherwise the reason has its state and the cause. */
+  /** Returns the job if all its tasks are running, or else its state and why as the reason. */
   public FlinkResult<Job> runningJob() {
     return attempt(
         () -> {
@@ -163,7 +161,10 @@ public final class FlinkClient {
         });
   }
 
-  /** A job that was stopped still lists the failures from which it had recovered. */
+  /**
+   * Explains why the job is not running. For a stopped job, it ignores the listed failures, because
+   * the job had recovered from them.
+   */
   private String whyNotRunning(Job job) {
     return switch (job.state()) {
       case "FINISHED", "CANCELLING", "CANCELED" -> ": it was stopped by a request to Flink";
@@ -185,7 +186,7 @@ public final class FlinkClient {
         });
   }
 
-  /** Returns how many checkpoints have completed under the leader. */
+  /** Returns how many checkpoints have completed since the current leader submitted the job. */
   public FlinkResult<CheckpointCount> checkpointCount() {
     return attempt(
         () -> {
@@ -246,8 +247,8 @@ public final class FlinkClient {
   }
 
   /**
-   * Returns the sum of an operator's metric over its subtasks. Flink fetches metrics after a
-   * request, so the value is that of the previous request.
+   * Returns the sum of an operator's metric over its subtasks. The value dates from the previous
+   * request, because Flink refreshes its metrics only after a request.
    */
   public FlinkResult<Long> sumOfMetric(String metric) {
     return attempt(
@@ -289,8 +290,8 @@ public final class FlinkClient {
   }
 
   /**
-   * Returns these metrics of all sinks. Flink fetches metrics after a request, so the values are
-   * those of the previous request.
+   * Returns the named metrics of all sinks. The values date from the previous request, because
+   * Flink refreshes its metrics only after a request.
    */
   public FlinkResult<List<SubtaskMetric>> sinkMetrics(Set<String> names) {
     return attempt(
@@ -350,7 +351,7 @@ public final class FlinkClient {
   }
 
   /**
-   * Stops the job with a savepoint, without drain: windows stay open.
+   * Stops the job with a savepoint. It does not drain the job, so windows stay open.
    *
    * @param timeout how long the savepoint may take
    */

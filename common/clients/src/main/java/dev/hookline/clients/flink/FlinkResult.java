@@ -8,28 +8,26 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * The result of a request to Flink: a value, or the reason why there is none. It is not an
- * exception, because a JobManager that is starting or down is an expected state.
+ * The result of a request to Flink: a value, or the reason why there is none. Failures are returned
+ * instead of thrown, because a JobManager that is starting or down is an expected state.
  *
  * @param value empty if Flink does not respond, returns an error, or has no value yet
  * @param reason empty if there is a value
  */
 public record FlinkResult<T>(Optional<T> value, String reason) {
 
-  /** Flink's REST API caches its responses for this long (web.refresh-interval). */
+  /** Matches the time for which Flink's REST API caches a response (web.refresh-interval). */
   private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
-  /** Creates a result with a value. */
   public static <T> FlinkResult<T> of(T value) {
     return new FlinkResult<>(Optional.of(value), "");
   }
 
-  /** Creates a result without a value. */
   public static <T> FlinkResult<T> none(String reason) {
     return new FlinkResult<>(Optional.empty(), reason);
   }
 
-  /** Drops the value unless it meets the condition. */
+  /** Returns this result, or a result without a value if the value fails the condition. */
   public FlinkResult<T> filter(Predicate<T> condition) {
     return value.isEmpty() || condition.test(value.get())
         ? this

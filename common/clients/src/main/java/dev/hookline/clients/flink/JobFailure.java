@@ -11,7 +11,7 @@ import java.time.Instant;
  */
 public record JobFailure(Instant at, String cause, String taskManager) {
 
-  /** The sink's error about a block ends with instructions, which must not be truncated. */
+  /** Long enough for the sink's error about a failed block, which ends with instructions. */
   private static final int MAX_CAUSE_LENGTH = 3000;
 
   /** Reads an entry of Flink's exception history. */

@@ -1,8 +1,8 @@
 package dev.hookline.clients.gateway;
 
-/** What a sender knows about one attempt. After a timeout the outcome is unknown. */
+/** The outcome of one delivery attempt, as far as the sender can tell from the response. */
 public enum AttemptOutcome {
-  /** 2xx: the delivery must be counted. */
+  /** 2xx: the gateway accepted the delivery, so the pipeline must count it. */
   OK,
   /** 4xx: this attempt was not accepted. */
   FAIL,

@@ -18,7 +18,6 @@ import java.util.Map;
  * @param eventType the provider's event type
  * @param deliveryId the provider's id of the delivery
  * @param hookId the provider's id of the hook, where it gives one
- * @param contentType the Content-Type header
  * @param body the bytes to send and to sign
  */
 public record OutgoingDelivery(
@@ -30,7 +29,7 @@ public record OutgoingDelivery(
     String contentType,
     byte[] body) {
 
-  /** Creates a delivery of the source that {@link Providers} has under this name. */
+  /** Creates a delivery, and looks up its provider by the source's name in {@link Providers}. */
   public OutgoingDelivery(
       String source,
       String org,

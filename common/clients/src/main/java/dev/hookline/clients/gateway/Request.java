@@ -6,11 +6,9 @@ import java.util.Map;
 /**
  * An HTTP request to a gateway.
  *
- * @param path the request path
- * @param headers name to value
- * @param body the bytes; not to be changed
- * @param times how often the bytes are repeated in the body, so that a body over the limit needs no
- *     memory
+ * @param body must not be modified
+ * @param times how often {@code body} is repeated in the request, which allows sending an oversized
+ *     request without holding it in memory
  */
 public record Request(String path, Map<String, String> headers, byte[] body, int times) {
 
@@ -32,7 +30,7 @@ public record Request(String path, Map<String, String> headers, byte[] body, int
     return new Request(otherPath, headers, body, times);
   }
 
-  /** Omits the signature and the body. */
+  /** Describes the request without its signature and body. */
   @Override
   public String toString() {
     return "POST " + path + ", " + (long) times * body.length + " bytes";

@@ -16,7 +16,7 @@ import org.apache.kafka.clients.CommonClientConfigs;
  *
  * @param bootstrapServers {@code host:port}, separated by commas
  * @param maxRecordSize the topics' {@code max.message.bytes}
- * @param prefix starts the names of the topics and of the job's group
+ * @param prefix prepended to the names of the topics and of the job's consumer group
  * @param clientProperties authentication and TLS
  * @param jobGroupId the job's {@code kafka.groupId}, under which it commits its offsets
  */
@@ -34,7 +34,10 @@ public record KafkaConfig(
   /** The timeout of one call, with its retries. */
   static final int CALL_TIMEOUT_MILLIS = 60_000;
 
-  /** Leaves a new client time to try another broker if the host of the first has vanished. */
+  /**
+   * The connect timeout. It is short, so that a new client has time to try another broker if the
+   * first broker's host is unreachable.
+   */
   private static final int CONNECT_TIMEOUT_MILLIS = 2_000;
 
   /** Validates the prefix. */
@@ -52,7 +55,7 @@ public record KafkaConfig(
         WebhookLog.JOB_GROUP);
   }
 
-  /** Returns the topic of accepted deliveries. */
+  /** Returns the name of the topic to which the gateway writes events, with its prefix. */
   public String topic() {
     return prefix.orElse("") + Topics.WEBHOOK_EVENTS;
   }

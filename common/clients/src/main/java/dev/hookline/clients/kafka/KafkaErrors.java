@@ -7,7 +7,7 @@ import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.TimeoutException;
 
-/** Adds the address and the way out to the errors of Kafka's clients. */
+/** Wraps the errors of Kafka's clients in messages with the brokers' address and advice. */
 public final class KafkaErrors {
 
   private static final String CHECK_SETTINGS =
@@ -15,7 +15,10 @@ public final class KafkaErrors {
 
   private KafkaErrors() {}
 
-  /** Creates a client. If that fails, Kafka has the reason only in the exception's root cause. */
+  /**
+   * Creates a Kafka client. On failure it reports the root cause, because Kafka's own exception
+   * does not give the reason.
+   */
   public static <T> T open(String servers, Supplier<T> constructor) {
     try {
       return constructor.get();
@@ -24,7 +27,7 @@ public final class KafkaErrors {
       while (cause.getCause() != null) {
         cause = cause.getCause();
       }
-      // The parser of sasl.jaas.config quotes words, which may be parts of a password.
+      // Hides the parser's message, because it quotes sasl.jaas.config, which has a password.
       String reason =
           cause instanceof IllegalArgumentException
               ? "a property is malformed, such as sasl.jaas.config"

@@ -8,14 +8,15 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * The offsets of a topic that an audit compares.
+ * A range of offsets for each partition of a topic, such as the records that an audit compares.
  *
- * @param topicId Kafka's id of the topic; empty if it is not known, which matches every row
+ * @param topicId Kafka's id of the topic; empty if it is unknown, in which case rows with any topic
+ *     id match
  * @param ranges the ranges by partition, in ascending order
  */
 public record OffsetRanges(String topicId, Map<Integer, Range> ranges) {
 
-  /** The SQL condition that {@link #isTopic} holds for a row. Bind {@link #parameters}. */
+  /** The SQL equivalent of {@link #isTopic} for a row. Bind {@link #parameters} with it. */
   public static final String IS_TOPIC_SQL =
       "({topic_id:String} = '' OR topic_id IN ('', {topic_id:String}))";
 
@@ -43,7 +44,7 @@ public record OffsetRanges(String topicId, Map<Integer, Range> ranges) {
     }
   }
 
-  /** Sorts by partition. */
+  /** Copies the ranges, sorted by partition. */
   public OffsetRanges {
     ranges = Collections.unmodifiableMap(new TreeMap<>(ranges));
   }
@@ -71,7 +72,10 @@ public record OffsetRanges(String topicId, Map<Integer, Range> ranges) {
     return ends;
   }
 
-  /** Returns the partitions in which a reader with these next offsets has records left. */
+  /**
+   * Returns the partitions whose range a consumer has not read to the end, given its next offset in
+   * each partition.
+   */
   public List<Integer> unreadPartitions(Map<Integer, Long> next) {
     return ranges.entrySet().stream()
         .filter(
@@ -81,7 +85,7 @@ public record OffsetRanges(String topicId, Map<Integer, Range> ranges) {
         .toList();
   }
 
-  /** Returns whether a reader with these next offsets has read all ranges. */
+  /** Returns whether a consumer has read all ranges, given its next offset in each partition. */
   public boolean isReachedBy(Map<Integer, Long> next) {
     return unreadPartitions(next).isEmpty();
   }
@@ -121,7 +125,10 @@ public record OffsetRanges(String topicId, Map<Integer, Range> ranges) {
     return values;
   }
 
-  /** Each partition has its own comparison, because an index cannot serve a lookup in an array. */
+  /**
+   * Builds an SQL condition with one OR branch for each partition. A lookup in an array of offsets
+   * would be shorter, but could not use an index.
+   */
   private String inAnyPartition(String condition) {
     String inPartition = " OR (kafka_partition = %1$s AND " + condition + ")";
     return ranges.keySet().stream()

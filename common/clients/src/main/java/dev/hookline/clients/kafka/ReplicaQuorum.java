@@ -26,25 +26,27 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
 /**
- * Reads end offsets that the cluster confirms.
+ * Reads a topic's end offsets through a quorum of replicas, so that they cannot be stale.
  *
  * <p>A leader that is cut off from the other brokers does not learn that it was replaced, and keeps
- * answering clients with its old end offsets. But at least {@code min.insync.replicas} replicas
- * have each acknowledged record, and they know its leader. So among any {@code replicas -
- * min.insync.replicas + 1} replicas, one names a leader that has the record. This class asks each
- * replica for the leaders, asks those for their ends, and takes the highest.
+ * answering clients with its old end offsets. However, every acknowledged record is on at least
+ * {@code min.insync.replicas} replicas, which know the leader that wrote it. So among any {@code
+ * replicas - min.insync.replicas + 1} replicas, at least one knows a leader that has the record.
+ * This class asks each replica for the leaders, asks those leaders for their end offsets, and takes
+ * the highest.
  */
 final class ReplicaQuorum {
 
   /**
    * What the brokers have answered.
    *
-   * @param ends by partition; every record that was acknowledged before the read is below its end
+   * @param ends the end offset of each partition, which is above every record that was acknowledged
+   *     before the read
    * @param partitions the metadata of each broker that has answered
    */
   record Answer(Map<Integer, Long> ends, List<PartitionInfo> partitions) {
 
-    /** Returns the ids of the brokers that anyone misses in a set of in-sync replicas. */
+    /** Returns the ids of the brokers that are out of sync according to any of the answers. */
     List<Integer> brokersOutOfSync() {
       Set<Integer> brokers = new TreeSet<>();
       for (PartitionInfo partition : partitions) {
@@ -64,7 +66,8 @@ final class ReplicaQuorum {
   /**
    * Prepares a read.
    *
-   * @param settings of a client; its {@code default.api.timeout.ms} bounds the wait
+   * @param settings the Kafka client properties, whose {@code default.api.timeout.ms} bounds the
+   *     wait
    * @param partitions all partitions of the topic, according to any broker
    */
   ReplicaQuorum(Map<String, Object> settings, List<PartitionInfo> partitions, int minInSync) {
@@ -109,7 +112,7 @@ final class ReplicaQuorum {
     return new Answer(ends, metadata);
   }
 
-  /** Returns the brokers with a replica. One that is offline has an id, but is empty. */
+  /** Returns the brokers that hold a replica. An offline broker is an empty node with an id. */
   static Stream<Node> replicas(List<PartitionInfo> partitions) {
     return partitions.stream().flatMap(partition -> Stream.of(partition.replicas())).distinct();
   }
@@ -119,7 +122,10 @@ final class ReplicaQuorum {
     return host + ":" + broker.port();
   }
 
-  /** Nobody waits for a thread whose answer is not needed. It ends after the client's timeout. */
+  /**
+   * Runs a request in a daemon thread that is never joined. If its answer is no longer needed, the
+   * thread ends by the client's timeout at the latest.
+   */
   private static void start(Runnable request) {
     Thread thread = new Thread(request, "kafka-end-offsets");
     thread.setDaemon(true);
@@ -132,9 +138,11 @@ final class ReplicaQuorum {
   }
 
   /**
-   * A new consumer gets its first metadata from its only bootstrap server, and later accepts no
-   * older leader epoch. So the end offsets must be its first request. An admin client would not do,
-   * because it looks up the leaders at any broker.
+   * Reads the end offsets from the leaders that the given broker knows.
+   *
+   * <p>It uses a new consumer with that broker as the only bootstrap server. The consumer gets its
+   * first metadata from there, and never accepts an older leader epoch afterwards, so the end
+   * offsets must be its first request. An admin client would look up the leaders at any broker.
    */
   private Answer askThrough(Node broker) {
     Map<String, Object> own = new HashMap<>(settings);

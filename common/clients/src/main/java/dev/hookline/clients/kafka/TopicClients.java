@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /** The consumer and the admin client of a {@link WebhookLog}. Not thread-safe. */
 final class TopicClients implements AutoCloseable {
 
-  /** A larger record is still fetched, alone. */
+  /** The maximum size of a fetch. Kafka still returns a larger record, in a fetch of its own. */
   private static final int FETCH_BYTES = 4 << 20;
 
   private final KafkaConfig kafka;
@@ -93,7 +93,8 @@ final class TopicClients implements AutoCloseable {
    * fenced may still answer, and a client would keep it as its group coordinator, which reports old
    * committed offsets.
    *
-   * @param metadata of several brokers; a broker is avoided if any of them calls it offline
+   * @param metadata the combined metadata of several brokers; a broker is avoided if any of them
+   *     reports it as offline
    * @throws HooklineException if the consumer cannot be created; the old clients then stay
    */
   void avoidOfflineBrokers(List<PartitionInfo> metadata) {
@@ -120,7 +121,8 @@ final class TopicClients implements AutoCloseable {
 
   private KafkaConsumer<byte[], byte[]> openConsumer() {
     Map<String, Object> own = new HashMap<>(settings);
-    // Only for the job's offsets: the consumer assigns its own partitions, and joins no group.
+    // The group id only gives access to the job's offsets. The consumer assigns its partitions
+    // manually, so it never joins the group.
     own.put(ConsumerConfig.GROUP_ID_CONFIG, kafka.prefix().orElse("") + kafka.jobGroupId());
     own.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, false);
     own.put(ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG, false);

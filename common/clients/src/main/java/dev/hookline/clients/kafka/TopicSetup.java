@@ -55,7 +55,7 @@ public final class TopicSetup {
   }
 
   /**
-   * Like {@link #apply(KafkaConfig, boolean)}, with syncing, for a running cluster without
+   * Like {@link #apply(KafkaConfig, boolean)} with {@code sync} set, for a running cluster without
    * authentication. Each request may take 60 s.
    */
   public static List<String> apply(String bootstrapServers) {
@@ -135,7 +135,10 @@ public final class TopicSetup {
         || error instanceof InvalidRequestException;
   }
 
-  /** The limit is optional, because a managed Kafka may not allow it. */
+  /**
+   * Returns the warning that Kafka refused the limit on the age of record timestamps. That is not
+   * an error, because a managed Kafka may not allow the setting.
+   */
   private String withoutTimestampLimit(HooklineException refusal) {
     return "cannot set %s of topic %s to %d, so it accepts events from a gateway whose clock is days behind: %s"
         .formatted(
@@ -143,9 +146,9 @@ public final class TopicSetup {
   }
 
   /**
-   * Creates a topic. Retries with fewer replicas until the controller accepts. The controller
-   * counts the registered brokers. A client would see only the running brokers, and a topic created
-   * during a restart would lack a replica.
+   * Creates a topic with three replicas, and retries with fewer until the controller accepts. The
+   * controller decides because it counts all registered brokers. A client sees only the running
+   * brokers, so a topic created during a broker's restart would lack a replica.
    *
    * @return empty when another process has just created the topic
    */
@@ -197,11 +200,11 @@ public final class TopicSetup {
   }
 
   /**
-   * Finds the settings that are out of bounds. Stricter values stay.
+   * Finds the topic settings that are outside their bounds. Stricter values are kept.
    *
    * @param actual the topic's settings, with the broker's defaults
-   * @param bounds by {@link #settings}
-   * @return setting to the value that it must get
+   * @param bounds the result of {@link #settings}
+   * @return the required value of each such setting, by name
    */
   static Map<String, String> corrections(Map<String, String> actual, Map<String, String> bounds) {
     Map<String, String> corrections = new TreeMap<>();
@@ -257,7 +260,7 @@ public final class TopicSetup {
     return report;
   }
 
-  /** Sets the limit of an existing topic, unless it has a stricter one. */
+  /** Sets an existing topic's limit on the age of record timestamps, unless it is stricter. */
   private List<String> limitTimestamps(ConfigResource topic, String actual) {
     if (!actual.isEmpty() && Long.parseLong(actual) <= Topics.TIMESTAMP_BEFORE_MAX_MS) {
       return List.of();

@@ -32,7 +32,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.TopicConfig;
 
 /**
- * Reads the topic of accepted deliveries and the job's committed offsets. Every method throws
+ * Reads the Kafka topic of webhook events and the job's committed offsets. Every method throws
  * {@link HooklineException} when Kafka does not respond. Not thread-safe.
  */
 public final class WebhookLog implements AutoCloseable {
@@ -45,7 +45,7 @@ public final class WebhookLog implements AutoCloseable {
 
   private static final Duration POLL_TIMEOUT = Duration.ofMillis(500);
 
-  /** A younger backlog is days away from its deletion. */
+  /** The lag from which {@link #expiryOf} reports when unread records will be deleted. */
   private static final Duration EXPIRY_WARNING_AGE = Duration.ofDays(1);
 
   private final String servers;
@@ -87,13 +87,18 @@ public final class WebhookLog implements AutoCloseable {
     return new OffsetRanges(clients.topicId(), ranges);
   }
 
-  /** Like {@link #now}, and cheaper. But a deposed leader may report old ends: prove nothing. */
+  /**
+   * A cheaper variant of {@link #now} that asks only the leaders. A deposed leader may report stale
+   * end offsets, so do not use the result to prove that the data is complete.
+   */
   public OffsetRanges unconfirmed() {
     Map<Integer, OffsetRanges.Range> ranges = ranges(this::leadersEnds);
     return new OffsetRanges(clients.topicId(), ranges);
   }
 
-  /** Returns the brokers with a replica that was not in sync at the last confirmed read. */
+  /**
+   * Returns the ids of the brokers that were out of sync at the last quorum read of the offsets.
+   */
   public List<Integer> brokersOutOfSync() {
     return brokersOutOfSync;
   }
@@ -116,7 +121,7 @@ public final class WebhookLog implements AutoCloseable {
     return new OffsetRanges(current.topicId(), ranges);
   }
 
-  /** Returns the names of the visible topics of deliveries that have another prefix, by id. */
+  /** Returns the names, by topic id, of the webhook topics that have a different prefix. */
   public Map<String, String> otherTopics() {
     return clients.topics().stream()
         .filter(
@@ -167,7 +172,10 @@ public final class WebhookLog implements AutoCloseable {
     return flush != null && "1".equals(flush.value());
   }
 
-  /** Returns from when Kafka may delete the oldest unread record, if that has waited for a day. */
+  /**
+   * Returns the time at which retention may delete the oldest unread record. Empty if the lag is
+   * less than a day, or if retention is unlimited.
+   */
   public Optional<Instant> expiryOf(Lag lag) {
     if (lag.age().compareTo(EXPIRY_WARNING_AGE) < 0) {
       return Optional.empty();
@@ -226,7 +234,7 @@ public final class WebhookLog implements AutoCloseable {
     }
   }
 
-  /** Converts a record that {@link #read} has passed. */
+  /** Converts a consumer record, such as from {@link #read}, to a {@link WireRecord}. */
   public static WireRecord toWireRecord(ConsumerRecord<byte[], byte[]> record) {
     Map<String, byte[]> headers = new LinkedHashMap<>();
     record.headers().forEach(header -> headers.put(header.key(), header.value()));

@@ -10,13 +10,15 @@ import java.util.ServiceLoader;
 import java.util.Set;
 
 /**
- * Tells the status and the alert rules how far an application on top of the pipeline has processed
- * what the job wrote. The default methods describe a pipeline without an application, in which
- * whatever the job has written is complete. The analyst's client is enough for all methods.
+ * Reports how far an application on top of the pipeline, such as the delivery metrics, has
+ * processed the rows that the job wrote. The status and the alert rules use it.
+ *
+ * <p>The default methods describe a pipeline without an application, where data is complete once
+ * the job has written it. All methods work with the read-only analyst's client.
  */
 public interface ApplicationProgress {
 
-  /** Stands for all organisations. */
+  /** The value of an {@code org} argument that selects all organisations. */
   String ALL_ORGANISATIONS = "";
 
   /** Returns the implementation on the class path, or else the defaults. */
@@ -50,38 +52,38 @@ public interface ApplicationProgress {
   /** The progress at one moment. */
   interface Snapshot {
 
-    /** Has nothing to wait for, and nothing to report. */
+    /** A snapshot with no pending work and nothing to report. */
     Snapshot NONE = new Snapshot() {};
 
-    /** Returns when it was read, on the clock that {@link #pendingWork} uses. */
+    /** Returns when the snapshot was read, on the clock that {@link #pendingWork} uses. */
     default Instant readAt() {
       return Instant.EPOCH;
     }
 
     /**
-     * Names the work that remains on rows that were written up to a time, if any. The text
-     * completes "waiting for".
+     * Describes the work that remains on the rows written up to {@code writtenAt}, as a phrase to
+     * follow "waiting for". Empty if those rows are processed.
      */
     default Optional<String> pendingWork(String org, Instant writtenAt) {
       return Optional.empty();
     }
 
-    /** Names the work that has failed, if any. The text completes "waiting for". */
+    /** Describes the work that has failed, if any, as a phrase to follow "waiting for". */
     default Optional<String> failedWork(String org) {
       return Optional.empty();
     }
 
-    /** Explains a failure that leaves results stale, with what to do. */
+    /** Returns a message with advice if a failure has left the application's results stale. */
     default Optional<String> failureReason(String org) {
       return Optional.empty();
     }
 
-    /** Explains why the results are behind, with what to do. */
+    /** Returns a message with advice if the application's results are lagging. */
     default Optional<String> lagReason(String org, boolean isWorkerDown) {
       return Optional.empty();
     }
 
-    /** Says in a sentence until when the results are current. */
+    /** Returns a sentence that says up to which time the application's results are current. */
     default Optional<String> summary(String org) {
       return Optional.empty();
     }
@@ -95,12 +97,12 @@ public interface ApplicationProgress {
       return List.of();
     }
 
-    /** Returns further figures of the status, by label. */
+    /** Returns the numbers that the application adds to the status, by label. */
     default Map<String, Double> figures() {
       return Map.of();
     }
 
-    /** Returns further rows of {@code hookline status}, by label. */
+    /** Returns the rows that the application adds to {@code hookline status}, by label. */
     default Map<String, String> statusRows() {
       return Map.of();
     }

@@ -3,17 +3,19 @@ package dev.hookline.clients.progress;
 import dev.hookline.clients.flink.FlinkClient.CheckpointCount;
 
 /**
- * Counts the checkpoints that complete while it watches. Thread-safe.
+ * Turns successive readings of Flink's checkpoint count into a total that never decreases.
+ * Thread-safe.
  *
- * <p>Flink's own count does not serve. Each leader counts from 0, a deposed one may answer once
- * more, and a standby answers from a cache of its own. So only a rise within one submission counts.
+ * <p>Flink's own count can go backwards: each new leader counts from 0, a deposed leader may answer
+ * once more, and a standby answers from its own cache. So the total includes only increases within
+ * one submission of the job.
  */
 final class CheckpointTally {
 
   private CheckpointCount highest = new CheckpointCount(Long.MIN_VALUE, 0);
   private long total;
 
-  /** Returns the total, which never falls. */
+  /** Records a reading, and returns the number of checkpoints since the first reading. */
   synchronized long add(CheckpointCount count) {
     if (count.submittedAt() != highest.submittedAt()) {
       highest = count;

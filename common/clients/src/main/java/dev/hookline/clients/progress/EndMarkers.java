@@ -7,8 +7,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Remembers where the log ended at earlier times, so that an offset can be turned into a time
- * without the timestamps of the records, which come from the gateways' clocks. Not thread-safe.
+ * Remembers a topic's end offsets at earlier times, so that a consumer's offsets can be converted
+ * to the time up to which it has read. Record timestamps are not used for that, because they come
+ * from the gateways' clocks. Not thread-safe.
  *
  * @param <T> a time on the caller's clock
  */
@@ -22,7 +23,7 @@ public final class EndMarkers<T> {
   private final Deque<Marker<T>> markers = new ArrayDeque<>();
 
   /**
-   * Adds a marker. If there are too many, it replaces the newest.
+   * Records the end offsets at a time. If 256 markers exist, the newest is replaced.
    *
    * @param time every event that was accepted before it must be in {@code log}
    */
@@ -34,12 +35,18 @@ public final class EndMarkers<T> {
     markers.addLast(new Marker<>(time, log));
   }
 
-  /** A topic that was recreated or truncated may never reach the ends of an old marker. */
+  /**
+   * Returns false if the topic was recreated or truncated since the old marker, because a consumer
+   * may then never reach the marker's offsets.
+   */
   private static boolean isContinuedBy(OffsetRanges old, OffsetRanges log) {
     return old.topicId().equals(log.topicId()) && old.isReachedBy(log.ends());
   }
 
-  /** Removes the markers that these next offsets have reached, and returns the newest's time. */
+  /**
+   * Removes the markers that a consumer at these offsets has reached, and returns the time of the
+   * newest removed marker.
+   */
   public Optional<T> removeReachedBy(Map<Integer, Long> offsets) {
     Optional<T> newest = Optional.empty();
     while (!markers.isEmpty() && markers.getFirst().log().isReachedBy(offsets)) {

@@ -5,16 +5,19 @@ import dev.hookline.clients.kafka.WebhookLog;
 import java.io.IOException;
 import java.util.Map;
 
-/** How far the job is, according to Kafka and Flink. */
+/** The Flink job's progress: its committed Kafka offsets and its completed checkpoints. */
 public interface JobProgress {
 
   /** Returns the offset of the next record to read, for each partition that has a commit. */
   Map<Integer, Long> committedOffsets() throws IOException;
 
-  /** Returns a number that grows by one with a completed checkpoint, and never falls. */
+  /**
+   * Returns a count of completed checkpoints that never decreases. It need not start at the job's
+   * first checkpoint.
+   */
   long completedCheckpoints() throws IOException;
 
-  /** Reads the progress from the servers. */
+  /** Returns an implementation that queries Kafka and Flink on each call. */
   static JobProgress of(WebhookLog log, FlinkClient flink) {
     CheckpointTally tally = new CheckpointTally();
     return new JobProgress() {

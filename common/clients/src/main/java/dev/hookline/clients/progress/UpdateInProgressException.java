@@ -3,7 +3,10 @@ package dev.hookline.clients.progress;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;
 
-/** A query may have seen only a part of an application's update, so it has to be repeated. */
+/**
+ * Thrown if a query overlapped with an update of an application's tables. The query may have seen
+ * only a part of the update, so it has to be repeated.
+ */
 public final class UpdateInProgressException extends HooklineException {
   private static final long serialVersionUID = 1L;
 

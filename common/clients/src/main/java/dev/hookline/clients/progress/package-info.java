@@ -1,4 +1,7 @@
-/** Decides whether the job has caught up with Kafka, and an application with the job. */
+/**
+ * Decides whether the job has caught up with Kafka, and whether an application on top of the
+ * pipeline has caught up with the job.
+ */
 @NullMarked
 package dev.hookline.clients.progress;
 

@@ -72,7 +72,10 @@ class ClickHouseClientIT {
     assertThat(client.one(select, String.class)).isEqualTo(value + literal);
   }
 
-  /** The embedded engine logs only failed statements. A server logs all in the same form. */
+  /**
+   * Checks the log with a failing statement, because the embedded engine logs only those. A server
+   * logs all statements in the same form.
+   */
   @Test
   void privateStringsArriveUnchangedAndStayOutOfTheLog() {
     List<String> texts = List.of("", "it's \\'", "a\r\n--b\0", "请\"", "zquill");

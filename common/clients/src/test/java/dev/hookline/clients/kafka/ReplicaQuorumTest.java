@@ -17,7 +17,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 
-/** Broker 1 was the leader until it was cut off. Broker 2 has taken 7 more records since. */
+/**
+ * Tests a partitioned cluster: broker 1 was the leader until it was cut off, and the new leader,
+ * broker 2, has accepted 7 more records since.
+ */
 class ReplicaQuorumTest {
 
   private StubBroker deposed;

@@ -39,9 +39,9 @@ import org.apache.kafka.common.requests.ResponseHeader;
 import org.apache.kafka.common.utils.Utils;
 
 /**
- * A broker whose view of the cluster the test decides, because cutting a real broker from its peers
- * needs root. Its topic has one partition, with replicas on the brokers 1 to 3, of which two must
- * be in sync.
+ * A fake Kafka broker whose cluster metadata the test sets, because cutting a real broker from its
+ * peers needs root. Its topic has one partition, with replicas on the brokers 1 to 3, of which two
+ * must be in sync.
  */
 final class StubBroker implements AutoCloseable {
 

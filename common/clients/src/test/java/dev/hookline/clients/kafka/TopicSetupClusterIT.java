@@ -20,7 +20,7 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The topics of three brokers, one of which is down. */
+/** Tests the topic setup on a cluster of three brokers, one of which is down. */
 class TopicSetupClusterIT {
 
   private static final Path LIB = Checkout.lib("kafka");
@@ -65,7 +65,7 @@ class TopicSetupClusterIT {
   private static TopicDescription description(Admin admin, String topic) {
     return await("the partitions of " + topic)
         .atMost(TIMEOUT)
-        .ignoreExceptions() // as below
+        .ignoreExceptions() // a broker may not know the new topic yet
         .until(
             () ->
                 admin
@@ -76,7 +76,9 @@ class TopicSetupClusterIT {
             made -> made != null);
   }
 
-  /** Retries, because a broker may learn of a new topic with a delay. */
+  /**
+   * Reads a topic's setting. It retries, because a broker may learn of a new topic with a delay.
+   */
   private static String setting(Admin admin, String topic, String name) {
     ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
     return await("the settings of " + topic)

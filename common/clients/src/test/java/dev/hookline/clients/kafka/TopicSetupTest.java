@@ -10,7 +10,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The bounds of docs/install/servers.md; {@code WebhookLogIT} tests them on a real broker. */
+/**
+ * Tests the bounds of the topic settings that docs/install/servers.md lists. {@code WebhookLogIT}
+ * tests them on a real broker.
+ */
 class TopicSetupTest {
 
   private static Map<String, String> corrections(int replicas, String setting, String value) {

@@ -44,7 +44,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** The topics and the lag on a real broker. One log, which the tests continue in order. */
+/** Tests the topic setup and the lag on a real broker. The tests run in order on one topic. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class WebhookLogIT {
@@ -54,7 +54,7 @@ class WebhookLogIT {
   /** Much longer than the request timeout of 10 s, so that requests can be retried. */
   private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
-  /** Within the retention, else the broker would delete the records. */
+  /** A time in the past, but within the retention, so that the broker keeps the records. */
   private final Instant longAgo = Instant.now().minusSeconds(600);
 
   private String kafka;
@@ -67,7 +67,7 @@ class WebhookLogIT {
     awaitOffsetsTopic();
   }
 
-  /** A broker creates the offsets topic at the first request for a group's offsets. */
+  /** Waits for the offsets topic, which a broker creates at the first request for group offsets. */
   private void awaitOffsetsTopic() throws Exception {
     int timeoutMillis = (int) TIMEOUT.toMillis();
     var unused =
@@ -99,7 +99,7 @@ class WebhookLogIT {
     }
   }
 
-  /** A broker knows a topic a moment after it was created. */
+  /** Reads a topic's settings. It retries, because a broker learns of a new topic with a delay. */
   private Config topic(String name) {
     ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, name);
     return await("the settings of " + name)
@@ -193,7 +193,7 @@ class WebhookLogIT {
     }
   }
 
-  /** A broker applies new settings shortly after it acknowledges them. */
+  /** Changes a topic setting, and waits until the broker has applied it. */
   private void set(String setting, String value) throws Exception {
     admin
         .incrementalAlterConfigs(

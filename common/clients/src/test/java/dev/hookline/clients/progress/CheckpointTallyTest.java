@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 class CheckpointTallyTest {
   private static final long OLD_LEADER = 2;
 
-  /** Its clock may be behind. */
+  /** The new leader's submission time, which is the earlier one because its clock may be behind. */
   private static final long NEW_LEADER = 1;
 
   private final CheckpointTally tally = new CheckpointTally();

@@ -10,7 +10,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** An element of a notification's {@code alerts}. Call {@link #validate} before reading it. */
+/**
+ * One element of the {@code alerts} array in an Alertmanager notification. Call {@link #validate}
+ * before the other methods.
+ */
 record NotifiedAlert(Fields fields) {
 
   static final PathTree FIELDS =
@@ -55,7 +58,10 @@ record NotifiedAlert(Fields fields) {
     return fields.time("startsAt").orElseThrow();
   }
 
-  /** Returns the time of its state. That is never before the start, so a resolve always wins. */
+  /**
+   * Returns when the alert fired or was resolved. The result is never before the start, so the
+   * resolved state always replaces the firing state.
+   */
   Instant changedAt() {
     Instant start = startedAt();
     return isResolved() ? fields.time("endsAt").filter(start::isBefore).orElse(start) : start;

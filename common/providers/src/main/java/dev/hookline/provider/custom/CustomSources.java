@@ -6,10 +6,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The names of custom sources, and the descriptions that Hookline ships in sources.yaml. */
+/**
+ * Recognises the names of custom sources, and provides the source descriptions that Hookline ships
+ * in sources.yaml.
+ */
 public final class CustomSources {
 
-  /** The start of each custom source's name. By it, the job needs no settings for such a source. */
+  /**
+   * The prefix of every custom source's name. The job recognises custom sources by this prefix, so
+   * it needs no settings for them.
+   */
   public static final String PREFIX = "custom-";
 
   /**
@@ -31,8 +37,9 @@ public final class CustomSources {
   }
 
   /**
-   * Returns the description that applies to a source for which the user has written one. That is
-   * the written one, unless it has nothing but {@code redact}, which then extends the shipped one.
+   * Returns the effective description of a source that the user has configured. This is normally
+   * the user's description. If that sets only {@code redact}, the result is the shipped description
+   * with the user's {@code redact} list.
    *
    * @throws SettingException with the key, if the result would be incomplete or invalid
    */

@@ -12,7 +12,8 @@ import java.util.stream.Collectors;
 record IdSelector(List<Selector> parts) {
 
   /**
-   * Returns the only value as it is, or the escaped values joined by colons.
+   * Returns the event id. An id with one part is that part's value, and an id with several parts is
+   * their escaped values joined by colons.
    *
    * @return empty if the first value is absent; an empty string if a value is not usable
    */
@@ -23,12 +24,18 @@ record IdSelector(List<Selector> parts) {
         fields);
   }
 
-  /** Returns whether each part is present. The parts after the first are optional. */
+  /**
+   * Returns whether the request also has all the optional parts of the id, which are those after
+   * the first.
+   */
   boolean isComplete(RequestHeaders headers, Fields fields) {
     return parts.stream().skip(1).allMatch(part -> part.read(headers, () -> fields).isPresent());
   }
 
-  /** Like {@link #read}, but takes a first part that is a header from the id that the event had. */
+  /**
+   * Computes the id of a stored event again. Request headers are not stored, so if the first part
+   * is a header, its value is taken from {@code oldId}.
+   */
   Optional<String> readAgain(String oldId, Fields fields) {
     RequestHeaders none = name -> Optional.empty();
     if (!parts.get(0).isHeader()) {
@@ -60,7 +67,10 @@ record IdSelector(List<Selector> parts) {
     return Optional.of(id.toString());
   }
 
-  /** Returns empty for an object, an array, and a value that was too long to be read. */
+  /**
+   * Converts a JSON value to a part of an id. Returns empty for an object, an array, or a value
+   * that was too long to be read.
+   */
   private static Optional<String> text(JsonValue value) {
     return switch (value.kind()) {
       case TRUE -> Optional.of("true");

@@ -15,9 +15,9 @@ import java.util.regex.Pattern;
  * Removes a source's {@code redact} paths and its {@code tokenField} from each payload. The gateway
  * does this before it computes the content hash, so a removed value cannot be guessed from a hash.
  *
- * <p>A retry therefore has another hash if the list has changed since the first attempt. To keep it
- * from becoming a conflict, each list has its own {@link #hookId}, because the job compares only
- * the hashes of deliveries from the same webhook.
+ * <p>If the list of paths changes between a delivery and its retry, the two have different hashes,
+ * which the job would reject as a conflict. Each list therefore has its own {@link #hookId},
+ * because the job compares hashes only between deliveries with the same hook id.
  */
 public final class Redaction {
 
@@ -27,7 +27,10 @@ public final class Redaction {
   private static final Pattern PATH =
       Pattern.compile("(?i)(?!headers? ?:|\\$\\.|.*\\[\\d*])(\\*|[^.*]+)(\\.(\\*|[^.*]+)){0,19}");
 
-  /** A path into a CloudEvent's data. No path can reach into encoded data, so all of that goes. */
+  /**
+   * Matches a path into a CloudEvent's {@code data}. Such a path cannot select a part of
+   * base64-encoded data, so {@code data_base64} is then removed entirely.
+   */
   private static final Pattern DATA = Pattern.compile("(data|\\*)(\\..*)?");
 
   private static final String ENCODED_DATA = "data_base64";
@@ -43,12 +46,13 @@ public final class Redaction {
     }
     redactor = new JsonRedactor(paths);
     String hash = ContentHash.of(String.join("\n", paths).getBytes(UTF_8));
-    // The SDKs' events are never compared, so they need not carry the id into the job's state.
+    // If retries may differ, as with the analytics SDKs, the job never compares hashes. Without a
+    // redact list, the hook id is then left empty to keep it out of the job's state.
     boolean needsHookId = !description.redact().isEmpty() || !description.retriesDiffer();
     hookId = needsHookId ? HOOK_PREFIX + hash.substring(0, 8) : "";
   }
 
-  /** Returns empty if the source stores its payloads unchanged. */
+  /** Returns the redaction of a source, or empty if the source stores its payloads unchanged. */
   static Optional<Redaction> of(SourceDescription description) {
     return description.redact().isEmpty() && description.tokenField().isEmpty()
         ? Optional.empty()
@@ -56,7 +60,7 @@ public final class Redaction {
   }
 
   /**
-   * Validates one path of a description's key.
+   * Validates a path to be removed, which is configured under the given settings key.
    *
    * @param stored the selectors of the id, the type and the time, whose values are stored
    * @throws SettingException if the path is malformed, or covers one of these values
@@ -79,7 +83,10 @@ public final class Redaction {
     }
   }
 
-  /** Returns whether a CloudEvent's data is removed if it is not JSON. */
+  /**
+   * Returns whether a CloudEvent's {@code data_base64} field, which holds non-JSON data, is
+   * removed.
+   */
   public boolean removesEncodedData() {
     return redactor.removes(ENCODED_DATA);
   }
@@ -89,7 +96,9 @@ public final class Redaction {
     return hookId;
   }
 
-  /** See {@link JsonRedactor#redact}. */
+  /**
+   * Returns the JSON with the redacted values replaced by null; see {@link JsonRedactor#redact}.
+   */
   public byte[] apply(byte[] json) {
     return redactor.redact(json);
   }

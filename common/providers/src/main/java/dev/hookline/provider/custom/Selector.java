@@ -13,10 +13,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Says where a value of a request is: at a dotted path in the body, or in {@code header:Name}. A
- * prefix may follow the name, as in {@code header:Stripe-Signature t=}. A prefixed value ends at a
- * space, a comma or a semicolon. Of {@code header:Old|New} or {@code old|new}, the first header or
- * field that is present counts.
+ * Locates a value in a request, either at a dotted path in the body or in a header, written as
+ * {@code header:Name}. A prefix may follow the header's name, as in {@code header:Stripe-Signature
+ * t=}, and the value then ends at the next space, comma or semicolon. With alternatives such as
+ * {@code header:Old|New} or {@code old|new}, the first header or field that is present is used.
  */
 final class Selector {
 
@@ -38,9 +38,9 @@ final class Selector {
   }
 
   /**
-   * Parses the value of a description's key.
+   * Parses a selector that is configured under the given settings key.
    *
-   * @throws SettingException with the key, if the text has neither form
+   * @throws SettingException if the text is neither a path nor a header
    */
   static Selector parse(String key, String text) {
     Matcher header = HEADER.matcher(text);
@@ -70,7 +70,10 @@ final class Selector {
     return isHeader ? List.of() : names;
   }
 
-  /** Returns the value at the first path that is neither absent nor null, or else at the last. */
+  /**
+   * Returns the value at the first alternative path that is neither absent nor null. If there is
+   * none, returns the value at the last path.
+   */
   JsonValue value(Fields body) {
     JsonValue value = body.value(name());
     for (int i = 1; i < names.size() && isMissing(value); i++) {
@@ -111,14 +114,17 @@ final class Selector {
         .toList();
   }
 
-  /** Adds a value to the headers of an outgoing request. A path's value is in the body already. */
+  /**
+   * Adds a value to the headers of an outgoing request. Does nothing if this selector is a path,
+   * because the value is then already in the body.
+   */
   void write(Map<String, String> headers, String value) {
     if (isHeader) {
       headers.merge(name(), prefix + value, (first, second) -> first + "," + second);
     }
   }
 
-  /** Names the value in an error, such as {@code 't=' in header Stripe-Signature}. */
+  /** Describes the selector for error messages, such as {@code 't=' in header Stripe-Signature}. */
   @Override
   public String toString() {
     String place = (isHeader ? "header " : "the body's field ") + name();

@@ -14,7 +14,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Computes and compares the HMAC that a {@link SourceDescription} describes. */
+/**
+ * Computes and verifies the HMAC signature of a custom source, as configured in its {@link
+ * SourceDescription}.
+ */
 final class SignatureScheme {
 
   private static final String SECRET_PREFIX = "whsec_";
@@ -24,7 +27,9 @@ final class SignatureScheme {
   private final String beforeBody;
   private final String afterBody;
 
-  /** The values that a signature covers. A value that the description lacks is empty. */
+  /**
+   * The values that a signature covers. The id and the timestamp are empty if they are not signed.
+   */
   record Message(String id, String timestamp, byte[] body) {}
 
   SignatureScheme(SourceDescription description) {
@@ -35,7 +40,7 @@ final class SignatureScheme {
     afterBody = description.signed().substring(body + SourceDescription.BODY.length());
   }
 
-  /** Returns an error for the sender, unless the headers hold a well-formed signature. */
+  /** Returns an error message for the sender if the headers have no well-formed signature. */
   Optional<String> validate(RequestHeaders headers) {
     if (signature.header(headers).isEmpty()) {
       return Optional.of("header " + signature.name() + " is missing");
@@ -60,7 +65,10 @@ final class SignatureScheme {
     return matched;
   }
 
-  /** Adds the signature to outgoing headers: in base64 for a key in base64, and else in hex. */
+  /**
+   * Adds the signature to the headers of an outgoing request. The signature is in base64 if the key
+   * is, and otherwise in hex.
+   */
   void sign(Map<String, String> headers, Message message, Secret secret) {
     byte[] hmac = hmac(message, secret);
     signature.write(
@@ -88,7 +96,10 @@ final class SignatureScheme {
         fill(afterBody, message));
   }
 
-  /** The timestamp is a valid time, so it never holds a placeholder. */
+  /**
+   * Replaces the timestamp and id placeholders in a template. The timestamp is replaced first,
+   * which is safe because a valid time cannot contain the id placeholder.
+   */
   private static byte[] fill(String template, Message message) {
     return template
         .replace(SourceDescription.TIMESTAMP, message.timestamp())
@@ -96,7 +107,10 @@ final class SignatureScheme {
         .getBytes(UTF_8);
   }
 
-  /** The length tells hex from base64. Entries of other lengths may belong to other schemes. */
+  /**
+   * Decodes the signatures in the header, as hex or base64 depending on their length. Entries of
+   * any other length are ignored, because they may belong to other signature schemes.
+   */
   private List<byte[]> signatures(RequestHeaders headers) {
     int size = description.hash().bytes;
     List<byte[]> signatures = new ArrayList<>();

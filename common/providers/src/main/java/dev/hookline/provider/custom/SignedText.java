@@ -10,20 +10,28 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The rules by which a signed text has only one split into id, timestamp and body. A signature also
- * fits every other split, which could turn a text that a user wrote into an event.
+ * Checks that the text that a signature covers can be split into id, timestamp and body in only one
+ * way. Otherwise an attacker could move characters between these parts without invalidating the
+ * signature, and so turn text that a user wrote inside a payload into a forged event. See
+ * docs/connect/custom-sources.md#ambiguous-signed-texts.
  */
 final class SignedText {
 
-  /** No accepted id, timestamp or form has such a brace. So the first one starts a JSON body. */
+  /**
+   * Matches a brace that may open a JSON object. No accepted id, timestamp or form contains such a
+   * brace, so the first one in the signed text is the start of a JSON body.
+   */
   private static final Pattern OBJECT_START = Pattern.compile("\\{(?!\\w)");
 
-  /** One of these precedes a user's text in a form, in a JSON array and in XML. */
+  /** Matches the characters that precede user-written text in a form, a JSON array or XML. */
   private static final Pattern VALUE_START = Pattern.compile("[=\"<]");
 
   private static final Pattern FIRST_FIELD = Pattern.compile("[\\w%-]+=");
 
-  /** Seconds are tried before milliseconds and fractions. The years are 2001 to 2096. */
+  /**
+   * Matches an epoch time from 2001 to 2096. The quantifiers are lazy, so whole seconds are
+   * preferred to milliseconds and fractions.
+   */
   private static final String EPOCH_TIME = "[1-3]\\d{9}(\\d{3})??(\\.\\d+?)??";
 
   private static final String ISO_TIME =
@@ -36,7 +44,8 @@ final class SignedText {
   private final Pattern preferredSplit;
 
   SignedText(String signed, boolean milliseconds) {
-    // The other rules fix the body's place, so a character that no value has can stand for it.
+    // The other checks determine where the body starts and ends, so the template represents it by
+    // NUL, which no id or timestamp contains.
     template = signed.replace(BODY, "\0");
     hasValueBeforeBody = signed.indexOf('{') < signed.indexOf(BODY);
     hasValueAfterBody = signed.lastIndexOf('{') > signed.indexOf(BODY);
@@ -46,7 +55,10 @@ final class SignedText {
     preferredSplit = Pattern.compile(capture(withId, TIMESTAMP, "time", time));
   }
 
-  /** Replaces a placeholder of a quoted pattern with a group, and its repeats with references. */
+  /**
+   * Replaces the first occurrence of a placeholder in a quoted pattern with a named group, and
+   * further occurrences with back references to that group.
+   */
   private static String capture(String quoted, String placeholder, String group, String regex) {
     String first = Matcher.quoteReplacement("\\E(?<" + group + ">" + regex + ")\\Q");
     return quoted
@@ -58,14 +70,20 @@ final class SignedText {
     return hasValueAfterBody;
   }
 
-  /** Returns whether a signed id could hold the beginning of the real body. */
+  /**
+   * Returns whether a signed id contains characters that suggest that the start of the original
+   * body was moved into it.
+   */
   boolean idHidesBody(String id, ContentType contentType) {
     return template.contains(ID)
         && (OBJECT_START.matcher(id).find()
             || (contentType == ContentType.FORM && VALUE_START.matcher(id).find()));
   }
 
-  /** Returns whether a form can neither hide a JSON body nor trade characters with a value. */
+  /**
+   * Returns whether a form's start and end are unambiguous, which means that it does not contain a
+   * JSON body and that no characters can be moved between it and a signed id or timestamp.
+   */
   boolean isDelimitedForm(byte[] body) {
     if (!hasValueBeforeBody && !hasValueAfterBody) {
       return true;
@@ -81,7 +99,10 @@ final class SignedText {
         && (hasFixedEnd || !hasValueAfterBody);
   }
 
-  /** Returns whether the text around the body is read as these values. No clock decides that. */
+  /**
+   * Returns whether parsing the signed text yields this id again, so that no digits were moved
+   * between the id and the timestamp. The result does not depend on the current time.
+   */
   boolean isPreferredSplit(String id, String timestamp) {
     Matcher split = preferredSplit.matcher(template.replace(TIMESTAMP, timestamp).replace(ID, id));
     return !template.contains(ID) || (split.matches() && split.group("id").equals(id));

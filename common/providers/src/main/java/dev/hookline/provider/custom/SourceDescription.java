@@ -11,26 +11,28 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * How a sender signs and identifies its events, as docs/connect/custom-sources.md describes it. All
- * texts that say where a value is are {@linkplain Selector selectors}.
+ * The settings of a custom source, which say how the sender signs and identifies its events
+ * (docs/connect/custom-sources.md). Settings that locate a value in the request are {@linkplain
+ * Selector selectors}.
  *
  * @param signature where the HMAC is, in hex or base64; or {@code token}. If it is empty, the
  *     description only adds {@code redact} to a shipped one; see {@link CustomSources#resolve}.
  * @param signed the signed text, with the placeholders {@code {body}}, {@code {timestamp}} and
  *     {@code {id}}
  * @param timestamp when the request was signed; empty if a request may have any age
- * @param milliseconds whether the timestamp has 13 digits; needed if it touches the id in {@code
- *     signed}
- * @param each the path of a batch's elements; {@code .} is the body
+ * @param milliseconds whether the timestamp has 13 digits; needed if it is adjacent to the id in
+ *     {@code signed}
+ * @param each the path of a batch's elements; {@code .} means the whole body
  * @param id the parts of the event's id; if it is empty, the id is the hash of type and body
- * @param type the parts of the event's type, which dots join; if it is empty, each event has the
- *     type {@code event}
+ * @param type the parts of the event's type, which are joined with dots; if it is empty, each event
+ *     has the type {@code event}
  * @param time when the event happened; must be equal in every retry
  * @param timeUnit the unit of a numeric time; if it is empty, the size of the number decides
  * @param timeZone the zone of a time without an offset; if it is empty, such a time is unreadable
- * @param retriesDiffer whether another body with a known id is a duplicate, and not a conflict
- * @param echo the field of a handshake, which the response repeats
- * @param handshake the sender whose test of the URL is answered
+ * @param retriesDiffer whether a different body under a known id is a duplicate rather than a
+ *     conflict
+ * @param echo the field of a handshake request that the gateway echoes in its response
+ * @param handshake the sender-specific URL verification that the gateway answers
  * @param tokenField a top-level field of the body that may hold the token; it is never stored
  * @param pathSuffix the paths that the sender may append to the URL, such as {@code /v1/batch}
  * @param cloudEvents whether a CloudEvent in binary mode is converted to the structured format
@@ -91,7 +93,7 @@ public record SourceDescription(
     BASE64
   }
 
-  /** The unit of a time since 1970. */
+  /** The unit of a numeric epoch timestamp. */
   public enum EpochUnit {
     SECONDS(0),
     MILLISECONDS(3),
@@ -105,7 +107,7 @@ public record SourceDescription(
     }
   }
 
-  /** The senders that test a URL in a way of their own. */
+  /** The senders that verify a webhook URL with their own handshake protocol. */
   public enum HandshakeKind {
     META,
     NOTION,
@@ -114,7 +116,7 @@ public record SourceDescription(
     ZOOM
   }
 
-  /** Validates the selectors, and that the keys fit together. */
+  /** Validates the selectors, and checks that the settings are consistent with each other. */
   public SourceDescription {
     boolean usesToken = signature.filter(TOKEN::equals).isPresent();
     require(
@@ -238,7 +240,7 @@ public record SourceDescription(
     require(echo.isEmpty(), "echo", "could take a batch for a handshake; remove it, or 'each'");
   }
 
-  /** Returns whether the sender presents the secret itself. */
+  /** Returns whether the sender authenticates with the secret itself instead of a signature. */
   public boolean usesToken() {
     return signature.filter(TOKEN::equals).isPresent();
   }

@@ -12,7 +12,10 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Finds and compares the secret that a sender presents in place of a signature. */
+/**
+ * Authenticates a custom source that sends its secret as a token instead of signing the body. The
+ * token may be in the Authorization header or in the URL.
+ */
 final class TokenScheme {
 
   private static final Pattern BEARER = Pattern.compile("(?i)^Bearer +");
@@ -20,7 +23,7 @@ final class TokenScheme {
 
   private TokenScheme() {}
 
-  /** Returns an error for the sender, unless the request has a token. */
+  /** Returns an error message for the sender if the request has no token. */
   static Optional<String> validate(RequestHeaders headers) {
     return tokens(headers).isEmpty()
         ? Optional.of(
@@ -29,7 +32,10 @@ final class TokenScheme {
         : Optional.empty();
   }
 
-  /** The time of a comparison depends only on the length of the presented token. */
+  /**
+   * Returns whether a token in the request equals the secret. The running time depends only on the
+   * length of the presented token, so it reveals nothing about the secret.
+   */
   static boolean matches(RequestHeaders headers, Secret secret) {
     return tokens(headers).stream()
         .anyMatch(token -> MessageDigest.isEqual(token.getBytes(UTF_8), secret.bytes()));

@@ -26,7 +26,10 @@ record TypeSelector(List<Selector> parts) {
         .filter(text -> !text.isEmpty() && text.length() <= WebhookRecord.MAX_LABEL_LENGTH);
   }
 
-  /** Returns an error for the sender if the description has a type that cannot be read. */
+  /**
+   * Returns an error message for the sender if an event type is configured but cannot be read from
+   * the request.
+   */
   Optional<String> validate(RequestHeaders headers, Fields fields) {
     if (parts.isEmpty() || read(headers, fields).isPresent()) {
       return Optional.empty();

@@ -1,5 +1,5 @@
 /**
- * Custom sources: senders that the settings describe, so that they need no Java. Start at {@link
- * dev.hookline.provider.custom.SourceDescription}.
+ * Custom sources, which are senders that are described in YAML and need no Java code. Start at
+ * {@link dev.hookline.provider.custom.SourceDescription}.
  */
 package dev.hookline.provider.custom;

@@ -17,7 +17,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Reads the commits, the tags and the tip of the default branch from an event. */
+/**
+ * Reads the commits, the tags and the tip of the default branch from an event of {@code hookline
+ * import git}.
+ */
 final class GitObjects {
   static final String DEFAULT_BRANCH = "repository.default_branch";
 

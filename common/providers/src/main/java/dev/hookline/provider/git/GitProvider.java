@@ -20,9 +20,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The events of {@code hookline import git}. The event id is a hash of type and body. */
+/**
+ * The provider for the events that {@code hookline import git} sends. The event id is a hash of
+ * type and body.
+ */
 public final class GitProvider extends HubSignatureProvider {
-  /** The provider's name. */
   public static final String NAME = "git";
 
   /** The event type for a batch of commits. Its time is that of the oldest commit. */

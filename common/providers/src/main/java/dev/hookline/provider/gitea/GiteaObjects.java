@@ -17,10 +17,13 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * Reads the objects of an event whose fields are {@linkplain GiteaPayloads#translate translated}.
+ * Reads the objects of a Gitea event, after its fields have been {@linkplain
+ * GiteaPayloads#translate translated} to GitHub's format.
  */
 final class GiteaObjects {
-  /** Gitea sends a webhook within seconds. */
+  /**
+   * The longest plausible delay between an event and its webhook, which Gitea sends within seconds.
+   */
   private static final Duration MAX_DELIVERY_DELAY = Duration.ofMinutes(1);
 
   private GiteaObjects() {}
@@ -28,7 +31,8 @@ final class GiteaObjects {
   static List<ModelObject> read(ParsedEvent event) {
     return switch (event.type()) {
       case "push" -> readPush(event);
-      // The worker repeats a push with all its commits. The push itself is already stored.
+      // In this event, the worker sends a push again with all of its commits. The push is already
+      // stored, so only the commits are kept.
       case GitHubCommitParents.EVENT_TYPE ->
           readPush(event).stream().filter(Commit.class::isInstance).toList();
       case "pull_request_approved" -> readReview(event, "approved");
@@ -43,7 +47,10 @@ final class GiteaObjects {
     return GitHubPushes.read(event, event.fields().number("total_commits").orElse(0));
   }
 
-  /** A review has no id, account or time. Its sender wrote it, and it updated the pull request. */
+  /**
+   * Reads a review. Gitea's payload has no id, author or time for it, so the author is the event's
+   * sender, the time is the pull request's {@code updated_at}, and the id is a hash.
+   */
   private static List<ModelObject> readReview(ParsedEvent event, String state) {
     Fields pullRequest = event.fields().at("pull_request");
     long number = pullRequest.number("number").orElse(0);
@@ -70,7 +77,10 @@ final class GiteaObjects {
             /* deleted= */ false));
   }
 
-  /** Unlike at GitHub, a draft has a time of publication. */
+  /**
+   * Reads a release, and skips drafts. Unlike on GitHub, a draft has a publication time, so it must
+   * be recognised by its flag.
+   */
   private static List<ModelObject> readRelease(ParsedEvent event) {
     if (event.fields().isTrue("release.draft")) {
       return List.of();
@@ -81,9 +91,10 @@ final class GiteaObjects {
   }
 
   /**
-   * If the tag was pushed before the release, {@code published_at} is a date from git, which can be
-   * days earlier. The first receipt of the publication then gives the time, and no later edit
-   * changes it.
+   * Corrects the publication time of a release. If the tag was pushed before the release, Gitea's
+   * {@code published_at} is a date from git, which can be days too early. The time at which the
+   * first {@code published} event was received is then used instead, and later edits do not change
+   * it.
    */
   private static Release correctPublication(ParsedEvent event, Release release) {
     if (!event.action().equals("published") || release.isPrerelease()) {

@@ -17,9 +17,14 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Translates the fields in which Gitea and Forgejo differ from GitHub. */
+/**
+ * Translates Gitea and Forgejo payloads to GitHub's format, so that GitHub's readers can read them.
+ */
 final class GiteaPayloads {
-  /** For each event type that has objects, the type of GitHub with the closest payload. */
+  /**
+   * Maps each Gitea event type that has objects to the GitHub event type with the most similar
+   * payload.
+   */
   private static final Map<String, String> GITHUB_TYPES =
       Map.ofEntries(
           entry("push", "push"),
@@ -37,7 +42,7 @@ final class GiteaPayloads {
           entry("action_run_failure", "workflow_run"),
           entry("action_run_recover", "workflow_run"));
 
-  /** GitHub's paths, and where Gitea has their values. */
+  /** Maps paths in GitHub's payloads to the corresponding paths in Gitea's. */
   private static final Map<String, String> GITEA_PATHS =
       Map.ofEntries(
           // After a merge, Gitea's base.sha is the merge commit.
@@ -47,7 +52,10 @@ final class GiteaPayloads {
           entry("workflow_run.run_started_at", "workflow_run.started_at"),
           entry("workflow_run.updated_at", "workflow_run.completed_at"));
 
-  /** GitHub's paths, and where a finished run of Forgejo has their values. */
+  /**
+   * Maps paths in GitHub's payloads to the corresponding paths in Forgejo's event for a finished
+   * run.
+   */
   private static final Map<String, String> FORGEJO_RUN_PATHS =
       Map.ofEntries(
           entry("repository.id", "run.repository.id"),
@@ -62,7 +70,10 @@ final class GiteaPayloads {
           entry("workflow_run.run_started_at", "run.started"),
           entry("workflow_run.updated_at", "run.stopped"));
 
-  /** These times are the epoch until the run or job gets that far. */
+  /**
+   * The paths of CI timestamps that Gitea sets to 1970-01-01 until the run or job has started or
+   * finished.
+   */
   private static final List<String> CI_TIMES =
       List.of(
           "workflow_run.run_started_at",
@@ -70,7 +81,10 @@ final class GiteaPayloads {
           "workflow_job.started_at",
           "workflow_job.completed_at");
 
-  /** Accounts have no type. These built-in accounts act for a workflow. */
+  /**
+   * The logins of the built-in accounts that act for a workflow. Gitea's accounts have no type that
+   * would mark them as bots.
+   */
   private static final Set<String> BOTS = Set.of("gitea-actions", "forgejo-actions");
 
   private static final Map<String, PathTree> FIELDS_BY_GITHUB_TYPE =
@@ -80,7 +94,10 @@ final class GiteaPayloads {
 
   private GiteaPayloads() {}
 
-  /** Returns GitHub's event type; empty for a type of which only the common fields are read. */
+  /**
+   * Returns the corresponding GitHub event type, or the empty string for a type of which only the
+   * common fields are read.
+   */
   static String gitHubType(String eventType) {
     return GITHUB_TYPES.getOrDefault(eventType, "");
   }
@@ -108,8 +125,8 @@ final class GiteaPayloads {
         changes.put(account + ".type", new JsonValue(JsonValue.Kind.STRING, "Bot"));
       }
     }
-    // Requested teams are not read, so an empty list of reviewers must not mean that nobody is
-    // asked.
+    // Requested teams are not read. If there are any, mark the requested reviewers as unknown,
+    // because an empty list would mean that no review is requested.
     if (fields.count("pull_request.requested_reviewers_teams") > 0) {
       changes.put("pull_request.requested_reviewers", JsonValue.ABSENT);
     }

@@ -13,11 +13,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Reads the commits that the worker has fetched from GitHub's API, with their real parents. The
- * event has no push, so its commits are no changes, and only correct the commit graph.
+ * Reads the {@code commit_parents} event, in which the worker sends commits that it has fetched
+ * from GitHub's API with their real parents. These commits belong to no push, so they do not count
+ * as changes and only correct the commit graph.
  */
 public final class GitHubCommitParents {
-  /** The event type. It is Hookline's own: GitHub sends no such webhook. */
+  /** The event type, which Hookline defines. GitHub sends no such webhook. */
   public static final String EVENT_TYPE = "commit_parents";
 
   private static final String COMMITS = "commits";

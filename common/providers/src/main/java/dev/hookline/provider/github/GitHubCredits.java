@@ -19,7 +19,10 @@ import java.util.Optional;
  * docs/reference/events.md#hourly-activity-per-person.
  */
 final class GitHubCredits {
-  /** Valid only if the action is closed. The pull request in a review event lacks this field. */
+  /**
+   * The path of the merged flag. It is meaningful only for the {@code closed} action, and review
+   * events lack it.
+   */
   static final String MERGED = "pull_request.merged";
 
   private static final String AUTHOR = "pull_request.user";

@@ -9,7 +9,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads the status of a deployment. */
+/** Reads the deployment status from GitHub's {@code deployment_status} event. */
 final class GitHubDeployments {
   static final List<String> PATHS =
       PathTree.paths(

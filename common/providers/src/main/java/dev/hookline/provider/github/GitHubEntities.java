@@ -8,16 +8,23 @@ import dev.hookline.provider.json.JsonValue;
 import java.util.List;
 
 /**
- * Finds the entities of GitHub events. It uses numeric ids, because names and numbers can change.
+ * Finds the entity, such as a pull request, that a GitHub event is about. It uses numeric ids,
+ * because names and numbers can change.
  */
 public final class GitHubEntities {
 
-  /** Present in an {@code issue_comment} only when the "issue" is a pull request. */
+  /**
+   * The path that is present in an {@code issue_comment} event only if the comment is on a pull
+   * request.
+   */
   static final String PULL_REQUEST_OF_ISSUE = "issue.pull_request";
 
   static final String RUN_ATTEMPT = "workflow_run.run_attempt";
 
-  /** The rules. Event types without a rule have no entity with a numeric id. */
+  /**
+   * The entity rule for each event type. Types that are not listed have no entity with a numeric
+   * id.
+   */
   public static final EntityTable TABLE =
       new EntityTable(
           List.of(

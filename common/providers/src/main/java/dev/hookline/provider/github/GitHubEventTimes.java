@@ -14,10 +14,13 @@ import java.util.List;
  */
 public final class GitHubEventTimes {
 
-  /** The condition of a {@code pull_request} that was closed by a merge. */
+  /** The {@code when} value for a {@code pull_request} event that closes by merging. */
   static final String CLOSED_MERGED = "closed, merged";
 
-  /** The rules. Numeric timestamps are in seconds, as in {@code push}. */
+  /**
+   * The event time rule for each event type and action. Numeric timestamps, as in {@code push}, are
+   * in seconds.
+   */
   public static final EventTimeTable TABLE =
       new EventTimeTable(
           ChronoUnit.SECONDS,

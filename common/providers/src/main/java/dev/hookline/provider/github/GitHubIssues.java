@@ -14,7 +14,10 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads an issue, and the transition if it was closed or reopened. */
+/**
+ * Reads an issue from GitHub's {@code issues} event, plus a state transition if the issue was
+ * closed or reopened.
+ */
 final class GitHubIssues {
   static final List<String> PATHS =
       PathTree.paths(
@@ -28,7 +31,7 @@ final class GitHubIssues {
 
   private GitHubIssues() {}
 
-  /** Adds the labels of the issue or pull request at a path. */
+  /** Adds the labels of the issue or pull request at {@code path} to the fields to read. */
   static PathTree withLabels(PathTree tree, String path) {
     return tree.withValues(path + ".labels", "name");
   }
@@ -89,7 +92,10 @@ final class GitHubIssues {
     };
   }
 
-  /** Returns a key such as acme/shop#3 for an issue's URL in the REST API, or else nothing. */
+  /**
+   * Converts an issue's REST API URL to a key such as acme/shop#3. Returns the empty string for
+   * other URLs.
+   */
   private static String keyOf(String url) {
     Matcher matcher = API_URL.matcher(url);
     return matcher.find() ? matcher.group(1) + "#" + matcher.group(2) : "";

@@ -21,7 +21,9 @@ public final class GitHubObjects {
     return reader(eventType).paths();
   }
 
-  /** Reads the objects of an event whose fields have the format of one of GitHub's types. */
+  /**
+   * Reads the objects of an event whose fields are in the format of the given GitHub event type.
+   */
   public static List<ModelObject> read(String eventType, ParsedEvent event) {
     return reader(eventType).objects().apply(event);
   }

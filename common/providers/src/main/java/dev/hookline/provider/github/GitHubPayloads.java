@@ -71,7 +71,7 @@ public final class GitHubPayloads {
     return merged ? GitHubEventTimes.CLOSED_MERGED : action;
   }
 
-  /** Returns a new tree with the fields of an event type, and further paths. */
+  /** Returns a new tree of the fields to read for an event type, plus {@code furtherPaths}. */
   public static PathTree treeOf(String eventType, List<String> furtherPaths) {
     List<String> paths =
         new ArrayList<>(List.of(ACTION, REPOSITORY_ID, REPOSITORY_NAME, DEFAULT_BRANCH));

@@ -17,7 +17,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads a pull request and the change that its event reports. */
+/**
+ * Reads GitHub's {@code pull_request} event into the pull request's current state and a record of
+ * the action.
+ */
 final class GitHubPullRequests {
   static final List<String> PATHS =
       PathTree.paths(

@@ -9,7 +9,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
-/** Reads a release. A draft has no time of publication, and gives no object. */
+/**
+ * Reads a release from GitHub's {@code release} event. Drafts have no publication time and are
+ * skipped.
+ */
 final class GitHubReleases {
 
   static final List<String> PATHS =
@@ -18,7 +21,10 @@ final class GitHubReleases {
     release: id tag_name target_commitish prerelease created_at published_at updated_at html_url
     """);
 
-  /** GitHub also sends the action released within seconds of an ordinary publication. */
+  /**
+   * The minimum time after publication at which a {@code released} action counts as the promotion
+   * of a pre-release. GitHub also sends that action within seconds of an ordinary publication.
+   */
   private static final Duration MIN_PROMOTION_DELAY = Duration.ofMinutes(1);
 
   private GitHubReleases() {}
@@ -30,7 +36,8 @@ final class GitHubReleases {
     if (event.repoId() == 0 || id == 0 || publishedAt == null) {
       return List.of();
     }
-    // A promoted pre-release keeps its published_at. Its promotion wins over each later edit.
+    // A pre-release that is promoted to a release keeps its published_at, so the time of the
+    // promotion is used instead, and later edits must not replace it.
     Instant updatedAt = fields.time("updated_at").orElse(publishedAt);
     boolean isPromotion =
         event.action().equals("released")

@@ -50,7 +50,7 @@ final class GitHubReviews {
     long number = pullRequest.number("number").orElse(0);
     long id = fields.number("id").orElse(0);
     Optional<Instant> submittedAt = fields.time(isReview ? "submitted_at" : "created_at");
-    // A review has no time of its last change.
+    // A review has no updated_at, so that of its pull request is used.
     Optional<Instant> updatedAt =
         (isReview ? pullRequest : fields).time("updated_at").or(() -> submittedAt);
     if (event.repoId() == 0 || number == 0 || id == 0 || submittedAt.isEmpty()) {
@@ -62,7 +62,8 @@ final class GitHubReviews {
           case "edited" -> 1;
           default -> 0;
         };
-    // GitHub also calls a colleague NONE if the membership of the organisation is private.
+    // GitHub also reports NONE for a colleague whose organisation membership is private, so nobody
+    // counts as an outsider in a private repository.
     boolean isByOutsider =
         OUTSIDERS.contains(fields.string("author_association"))
             && !event.fields().isTrue("repository.private");

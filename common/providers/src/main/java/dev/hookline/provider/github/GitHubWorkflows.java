@@ -52,7 +52,8 @@ final class GitHubWorkflows {
     if (event.repoId() == 0 || id == 0 || startedAt.isEmpty() || updatedAt.isEmpty()) {
       return List.of();
     }
-    // With run-name in the workflow file, each run has a name of its own.
+    // Prefer the workflow's name, because with run-name in the workflow file each run has a
+    // different name.
     String workflow = event.fields().text("workflow.name");
     return List.of(
         new WorkflowRun(
@@ -86,7 +87,8 @@ final class GitHubWorkflows {
       return List.of();
     }
     int rank = rank(job);
-    // A job has no time of its last change, and goes through its statuses once.
+    // A job has no updated_at. It passes through each status only once, so the status alone orders
+    // its versions.
     Origin origin = event.latest(Instant.EPOCH, rank);
     WorkflowJob newestState =
         new WorkflowJob(
@@ -133,7 +135,10 @@ final class GitHubWorkflows {
             /* runSeconds= */ null));
   }
 
-  /** A job without a runner has a started_at too, which is the time of its creation. */
+  /**
+   * Returns whether a runner has started the job. The {@code started_at} field does not show that,
+   * because GitHub sets it to the creation time for a job that never had a runner.
+   */
   private static boolean hadRunner(Fields job) {
     boolean wasCancelledInQueue =
         job.string("conclusion").equals("cancelled")

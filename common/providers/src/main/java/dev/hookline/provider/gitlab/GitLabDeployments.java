@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Reads the status of a deployment. */
+/** Reads the deployment status from GitLab's {@code deployment} event. */
 final class GitLabDeployments {
   static final List<String> PATHS =
       List.of(
@@ -30,7 +30,10 @@ final class GitLabDeployments {
   private static final List<String> STATES =
       List.of("in_progress", "cancelled", "failure", "success");
 
-  /** Unless the job sets a tier, GitLab never gives a name with this text the tier other. */
+  /**
+   * Matches the environment names for which GitLab guesses the production tier. If such an
+   * environment has the tier {@code other}, the job must have set that tier explicitly.
+   */
   private static final Pattern GUESSED_AS_PRODUCTION = Pattern.compile("(?i)pro?d|live");
 
   private GitLabDeployments() {}
@@ -68,7 +71,10 @@ final class GitLabDeployments {
             /* job= */ ""));
   }
 
-  /** GitLab gives the tier other to each name that it does not know. That is no mark. */
+  /**
+   * Returns whether the tier explicitly marks the environment as non-production. The tier {@code
+   * other} usually does not, because GitLab assigns it to every name that it does not recognise.
+   */
   private static boolean isMarkedNonProduction(String tier, String environment) {
     return switch (tier) {
       case "", "production" -> false;

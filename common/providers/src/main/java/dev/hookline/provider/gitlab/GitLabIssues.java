@@ -21,7 +21,7 @@ final class GitLabIssues {
     object_attributes: created_at updated_at closed_at due_date moved_to_id duplicated_to_id
     """);
 
-  /** Payloads have the labels in one of these places, or in both. */
+  /** The paths of the labels. A payload has them in either place or in both. */
   private static final List<String> LABELS = List.of("object_attributes.labels", "labels");
 
   private GitLabIssues() {}
@@ -42,7 +42,8 @@ final class GitLabIssues {
     }
     boolean closed = fields.string("state").equals("closed");
     boolean moved = fields.number("moved_to_id").orElse(0) > 0;
-    // An import does not know the id of the original.
+    // An imported duplicate has only is_duplicate, because the import does not know the id of the
+    // original issue.
     boolean duplicate =
         fields.number("duplicated_to_id").orElse(0) > 0 || fields.isTrue("is_duplicate");
     int rank = moved ? StateRank.FINAL : StateRank.of(event.action().equals("opened"), closed);

@@ -15,8 +15,9 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Reads jobs, from the list of a pipeline or from an event about one job. A job that is allowed to
- * fail keeps its conclusion, although its pipeline succeeds.
+ * Reads GitLab CI jobs, either from the job list of a pipeline event or from an event about one
+ * job. A failed job with {@code allow_failure} still has the conclusion {@code failure}, although
+ * its pipeline succeeds.
  */
 final class GitLabJobs {
   private static final String JOBS = "builds";
@@ -58,8 +59,8 @@ final class GitLabJobs {
   }
 
   /**
-   * Returns whether a pipeline's event lists a failed job that is not allowed to fail. A retry has
-   * the name of the job that it replaces, and a higher id.
+   * Returns whether a pipeline event lists a failed job that is not allowed to fail. Only the job
+   * with the highest id counts for each name, because a retry has the same name and a higher id.
    */
   static boolean hasFailedJob(ParsedEvent event) {
     Map<String, Fields> newestByName = new HashMap<>();

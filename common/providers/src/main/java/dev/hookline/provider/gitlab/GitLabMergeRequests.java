@@ -17,7 +17,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads a merge request, the change that its event reports, and an approval. */
+/**
+ * Reads GitLab's {@code merge_request} event into the merge request's current state, a record of
+ * the action, and a review if the action is an approval.
+ */
 final class GitLabMergeRequests {
   static final List<String> PATHS =
       PathTree.paths(
@@ -38,7 +41,8 @@ final class GitLabMergeRequests {
       return objects;
     }
     PullRequest pullRequest = pullRequest(event, fields, updatedAt.get());
-    // There is no closed_at, so a later edit would move the time of closing.
+    // GitLab sends no closed_at, so a closed merge request is stored only from its closing event.
+    // Otherwise a later edit would move the closing time.
     if (!pullRequest.state().equals("closed") || event.action().equals("closed")) {
       objects.add(pullRequest);
     }
@@ -56,7 +60,8 @@ final class GitLabMergeRequests {
     Actor actor = event.subject().actor();
     Actor author = actor.id().equals(fields.id("author_id")) ? actor : Actor.NONE;
     return new PullRequest(
-        // Older versions send no merged_at. A merge is final, so its first report wins.
+        // Older GitLab versions send no merged_at, so updated_at is used. The earliest event after
+        // the merge wins, so that later edits do not move that time.
         merged ? event.earliest(updatedAt) : event.latest(updatedAt, rank),
         event.repoId(),
         fields.number("iid").orElse(0),
@@ -90,7 +95,8 @@ final class GitLabMergeRequests {
             fields.strings("assignee_ids"),
             event.fields().values("reviewers", "username"),
             /* requestedTeams= */ List.of(),
-            // GitLab leaves out an empty list of reviewers, but not that of their ids.
+            // GitLab omits "reviewers" if it is empty but always sends "reviewer_ids", so the
+            // latter shows whether the reviewers are known.
             fields.kind("reviewer_ids") == JsonValue.Kind.ARRAY));
   }
 }

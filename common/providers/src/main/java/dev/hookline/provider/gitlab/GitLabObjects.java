@@ -17,7 +17,10 @@ final class GitLabObjects {
   private static final Reader PUSH =
       new Reader(GitLabPushes.withCommits(tree(GitLabPushes.PATHS)), GitLabPushes::read);
 
-  /** Incidents and tasks are work items. Confidential issues have the same type as others. */
+  /**
+   * The reader for issues and for work items, which include incidents and tasks. Confidential
+   * issues have the same event type as other issues.
+   */
   private static final Reader ISSUE =
       new Reader(GitLabIssues.withLabels(tree(GitLabIssues.PATHS)), GitLabIssues::read);
 
@@ -46,7 +49,10 @@ final class GitLabObjects {
     return READERS.getOrDefault(eventType, NONE).fields();
   }
 
-  /** Returns no objects for an event outside a project, such as that of an epic. */
+  /**
+   * Returns the objects of an event. An event outside a project, such as one about an epic, has
+   * none.
+   */
   static List<ModelObject> read(ParsedEvent event) {
     return event.repoId() == 0
         ? List.of()

@@ -17,8 +17,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Reads a pipeline and its jobs. A retried pipeline keeps its id and has no attempt number, so each
- * failure is also kept as a transition.
+ * Reads a GitLab CI pipeline and its jobs. A retried pipeline keeps its id and has no attempt
+ * number, so the retry replaces its row. Each failure or cancellation is therefore also stored as a
+ * {@link WorkflowTransition}.
  */
 final class GitLabPipelines {
   static final List<String> PATHS =
@@ -88,8 +89,9 @@ final class GitLabPipelines {
   }
 
   /**
-   * A pipeline that waits for a manual job never finishes, so it counts as completed. GitLab gives
-   * it the status manual even if another job has failed.
+   * Returns the pipeline's conclusion, or the empty string if it is still running. A pipeline that
+   * waits for a manual job may never finish, so it counts as completed. GitLab gives it the status
+   * {@code manual} even if another job has failed, so the jobs are checked too.
    */
   private static String conclusion(ParsedEvent event) {
     if (!event.action().equals("manual")) {

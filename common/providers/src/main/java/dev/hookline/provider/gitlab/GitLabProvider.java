@@ -25,19 +25,20 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * GitLab, as documented in "Webhooks" and "Webhook events". With a signing token it uses Standard
- * Webhooks signatures. Older versions have only the secret token, which they send in plain text.
+ * The provider for GitLab, as documented in "Webhooks" and "Webhook events". With a signing token
+ * it uses Standard Webhooks signatures. Older versions have only the secret token, which they send
+ * in plain text.
  *
  * <p>GitLab generates a different delivery id for each webhook, so the event id is a hash of type
  * and body.
  */
 public final class GitLabProvider implements Provider {
-  /** The provider's name. */
   public static final String NAME = "gitlab";
 
   /**
-   * The field that reconcile adds to a recovered body: the time of the original delivery, in ISO
-   * 8601. It replaces the time of receipt. An import adds it to a push.
+   * The body field with the time of the original delivery, in ISO 8601, which is used instead of
+   * the time of receipt. {@code hookline reconcile} adds it to recovered events, and {@code
+   * hookline import} adds it to pushes.
    */
   public static final String DELIVERED_AT = "hookline_delivered_at";
 
@@ -81,7 +82,8 @@ public final class GitLabProvider implements Provider {
     for (Secret secret : secrets) {
       tokenMatches |= token.isPresent() && MessageDigest.isEqual(token.get(), secret.bytes());
     }
-    // Any token passes validateSignatureHeaders, so the signature's timestamp may be unchecked.
+    // validateSignatureHeaders accepts any request with a token header without checking the
+    // signature's timestamp, so the timestamp is checked here.
     return tokenMatches
         || (standardWebhooks
                 .validateSignatureHeaders(delivery.headers(), delivery.receivedAt())

@@ -24,7 +24,7 @@ final class GitLabReleases {
     Instant createdAt = fields.time("created_at").orElse(releasedAt.get());
     return List.of(
         new Release(
-            // A release has no time of its last change.
+            // A release has no updated_at, so an update wins over the creation by its rank.
             event.latest(createdAt, event.action().equals("create") ? 0 : 1),
             event.repoId(),
             id,

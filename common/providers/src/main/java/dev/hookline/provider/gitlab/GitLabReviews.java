@@ -21,7 +21,10 @@ final class GitLabReviews {
     merge_request: iid author_id
     """);
 
-  /** "approved" is the approval that satisfies the last rule, and "approval" is any other. */
+  /**
+   * The actions that approve a merge request. GitLab sends "approved" for the approval that
+   * satisfies the last approval rule, and "approval" for any other.
+   */
   private static final Set<String> APPROVALS = Set.of("approval", "approved");
 
   private GitLabReviews() {}

@@ -25,14 +25,17 @@ final class JiraChangelog {
         item -> FIELDS.contains(field(item)));
   }
 
-  /** Returns the last item for each field. */
+  /** Returns the last changelog item for each changed field, keyed by the field's id. */
   static Map<String, Fields> transitions(Fields fields) {
     Map<String, Fields> items = new LinkedHashMap<>();
     fields.elements(ITEMS).forEach(item -> items.put(field(item), item));
     return items;
   }
 
-  /** Returns whether an item gives an unresolved issue a resolution. It reads ids, not labels. */
+  /**
+   * Returns whether the changelog gives an unresolved issue a resolution. It looks at resolution
+   * ids, not at display names.
+   */
   static boolean setsResolution(Fields fields) {
     return fields.elements(ITEMS).stream()
         .anyMatch(

@@ -8,13 +8,19 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Finds the entities of Jira events. Jira writes most ids as strings of digits. */
+/**
+ * Finds the entity, such as an issue, that a Jira event is about. Jira writes most ids as strings
+ * of digits.
+ */
 public final class JiraEntities {
 
   /** The comment's URL. It holds the issue id if the body has no issue, as in Jira Server. */
   static final String COMMENT_SELF = "comment.self";
 
-  /** The rules. Event types without a rule have no entity with a numeric id. */
+  /**
+   * The entity rule for each event type. Types that are not listed have no entity with a numeric
+   * id.
+   */
   public static final EntityTable TABLE =
       new EntityTable(
           List.of(

@@ -13,12 +13,12 @@ import java.util.List;
  */
 public final class JiraEventTimes {
 
-  /** The condition of a {@code jira:issue_updated} that gave the issue a resolution. */
+  /** The {@code when} value for a {@code jira:issue_updated} event that resolves the issue. */
   static final String RESOLVED = "resolved";
 
   private static final String TIMESTAMP = "timestamp";
 
-  /** The rules. Numeric timestamps are in milliseconds. */
+  /** The event time rule for each event type. Numeric timestamps are in milliseconds. */
   public static final EventTimeTable TABLE =
       new EventTimeTable(
           ChronoUnit.MILLIS,

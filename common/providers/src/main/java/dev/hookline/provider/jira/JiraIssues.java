@@ -61,7 +61,7 @@ final class JiraIssues {
     boolean deleted = event.type().equals("jira:issue_deleted");
     boolean created = event.type().equals(JiraKeys.CREATED);
     int rank = deleted ? StateRank.FINAL : StateRank.of(created, category.equals("done"));
-    // Of two changes at the same time, the later one has the higher id.
+    // Of two changes with the same time, the later one has the higher changelog id.
     Origin origin =
         event.latest(updatedAt.get(), rank, event.fields().number("changelog.id").orElse(0));
     List<ModelObject> objects = new ArrayList<>();
@@ -137,7 +137,11 @@ final class JiraIssues {
     return transitions;
   }
 
-  /** The catalog says which other resolutions mean that the work was not done. */
+  /**
+   * Maps a Jira resolution to {@code duplicate} or {@code completed}, or to the empty string if
+   * there is none. Which other resolutions mean that the work was not done is defined in the
+   * catalog.
+   */
   private static String closeReason(String resolution) {
     if (resolution.isEmpty()) {
       return "";

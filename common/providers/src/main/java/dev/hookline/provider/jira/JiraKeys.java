@@ -5,7 +5,11 @@ import dev.hookline.provider.json.Fields;
 import java.util.List;
 import java.util.Map;
 
-/** The import keys of Jira's events: the id of the issue, the changelog's entry or the comment. */
+/**
+ * Computes the {@linkplain EventKey keys} by which an import recognises Jira events that are
+ * already stored. A key consists of the event type and the id of the issue, changelog entry or
+ * comment.
+ */
 public final class JiraKeys {
   /** The event type of a new issue. */
   public static final String CREATED = "jira:issue_created";

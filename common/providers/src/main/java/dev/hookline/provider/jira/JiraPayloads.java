@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 
 /** Reads Jira's payloads. For unknown event types it reads only the common fields. */
 final class JiraPayloads {
-  /** Missing in old Server payloads. */
+  /** The field with the action, which old Jira Server payloads lack. */
   private static final String ACTION = "issue_event_type_name";
 
   private static final List<String> PROJECT_IDS =

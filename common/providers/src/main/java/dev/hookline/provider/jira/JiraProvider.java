@@ -22,12 +22,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Jira, as documented in "Webhooks" of the Jira Cloud platform. The event type is the body's {@code
- * webhookEvent}. Each webhook has its own identifier for an event, and Data Center sends none. So
- * the event id is a hash of type and body.
+ * The provider for Jira, based on "Webhooks" in the Jira Cloud documentation. The event type is the
+ * body's {@code webhookEvent}. The event id is a hash of type and body, because each Cloud webhook
+ * has its own identifier for an event and Data Center sends none.
  */
 public final class JiraProvider extends HubSignatureProvider {
-  /** The provider's name. */
   public static final String NAME = "jira";
 
   static final String IDENTIFIER = "X-Atlassian-Webhook-Identifier";

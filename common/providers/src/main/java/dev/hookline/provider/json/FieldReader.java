@@ -18,7 +18,10 @@ public final class FieldReader {
   /** The maximum size of a string that is read, in raw bytes including escapes. */
   public static final int MAX_VALUE_BYTES = 4096;
 
-  /** A 64-bit number has at most 20 characters; no id or time is longer. */
+  /**
+   * The maximum length of an integer that is read. A 64-bit number has at most 20 characters, and
+   * no id or time is longer.
+   */
   private static final int MAX_INTEGER_LENGTH = 20;
 
   private static final int MAX_DECIMAL_LENGTH = 40;
@@ -52,7 +55,8 @@ public final class FieldReader {
     } catch (MalformedBodyException e) {
       throw e;
     } catch (IOException e) {
-      // The parser's message quotes the body, and the analyst can read the detail of a reject.
+      // Leave out the parser's message, because it quotes the body, and the read-only analyst user
+      // can see a reject's detail.
       throw new MalformedBodyException("not well-formed JSON" + describe(e));
     }
   }
@@ -81,7 +85,8 @@ public final class FieldReader {
   }
 
   /**
-   * Reads an object's selected fields. The selected paths, not the body, bound the recursion depth.
+   * Reads an object's selected fields. The recursion depth is limited by the selected paths,
+   * however deeply the body is nested.
    */
   private void readObject(PathTree.Node node, Fields fields) throws IOException {
     while (next() == JsonToken.FIELD_NAME) {

@@ -61,7 +61,10 @@ public final class Fields {
     return new Fields(values, rawValues, arrays, prefix + object + ".");
   }
 
-  /** Returns a copy that has other values at some paths. Elements of arrays stay as they are. */
+  /**
+   * Returns a copy in which the values at the given paths are replaced. Array elements are
+   * unchanged.
+   */
   public Fields with(Map<String, JsonValue> changes) {
     Fields copy = new Fields(new HashMap<>(values), new HashMap<>(rawValues), arrays, prefix);
     changes.forEach((path, value) -> copy.put(absolute(path), value, null));
@@ -93,7 +96,6 @@ public final class Fields {
     return values.getOrDefault(absolute(path), JsonValue.ABSENT);
   }
 
-  /** Returns the kind of the value at a path. */
   public JsonValue.Kind kind(String path) {
     return value(path).kind();
   }
@@ -135,7 +137,7 @@ public final class Fields {
     }
   }
 
-  /** Returns the first strings and numbers of an array, up to the limit for an object's list. */
+  /** Returns the strings and numbers of an array, up to {@link Limits#MAX_LIST_SIZE} of them. */
   public List<String> strings(String array) {
     List<String> strings = new ArrayList<>();
     forEachString(
@@ -148,7 +150,10 @@ public final class Fields {
     return strings;
   }
 
-  /** Returns an object's first string fields as {@code name=value}, up to the limit for a list. */
+  /**
+   * Returns an object's string fields as {@code name=value}, up to {@link Limits#MAX_LIST_SIZE} of
+   * them.
+   */
   public List<String> entries(String object) {
     RawJson raw = rawValues.get(absolute(object));
     return raw != null && kind(object) == JsonValue.Kind.OBJECT
@@ -156,13 +161,18 @@ public final class Fields {
         : List.of();
   }
 
-  /** Returns a time in a format of {@link Timestamps}. A number is in seconds. */
+  /**
+   * Returns the time at a path, or empty if it is not in a format that {@link Timestamps} reads. A
+   * number is read as epoch seconds.
+   */
   public Optional<Instant> time(String path) {
     return Timestamps.read(this, path, ChronoUnit.SECONDS)
         .or(() -> Timestamps.parse(Timestamps.toIso(string(path))));
   }
 
-  /** Returns a time, or the start in UTC of a date such as 2026-03-02. */
+  /**
+   * Like {@link #time}, but also accepts a date such as 2026-03-02, which is read as midnight UTC.
+   */
   public Optional<Instant> timeOrDate(String path) {
     return time(path).or(() -> Timestamps.parse(string(path) + "T00:00:00Z"));
   }
@@ -226,7 +236,7 @@ public final class Fields {
     return elements == null ? List.of() : elements.kept;
   }
 
-  /** Returns a string or an integer id of each of the array's {@link #elements}. */
+  /** Returns the given field of each of the array's {@link #elements}, read with {@link #id}. */
   public List<String> values(String array, String field) {
     return elements(array).stream().map(element -> element.id(field)).toList();
   }

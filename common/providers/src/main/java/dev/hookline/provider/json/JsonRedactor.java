@@ -16,14 +16,14 @@ import java.util.Set;
  * Replaces the values at some paths of a JSON object with {@code null}, and keeps all other bytes.
  *
  * <p>A path is a list of names joined by dots, in which {@code *} stands for any field or array
- * element. In doubt, more is removed rather than less: {@code a.b} also matches a field that is
+ * element. Ambiguous paths remove more rather than less: {@code a.b} also matches a field that is
  * named "a.b", and the field {@code b} in each element of the array {@code a}.
  */
 public final class JsonRedactor {
 
   private static final byte[] NULL = "null".getBytes(US_ASCII);
 
-  /** What remains of a path once all its names have matched. */
+  /** The marker for a fully matched path, whose unmatched rest is the empty string. */
   private static final String MATCHED = "";
 
   private final Set<String> paths;
@@ -38,7 +38,10 @@ public final class JsonRedactor {
     this.paths = Set.copyOf(paths);
   }
 
-  /** Returns whether the value at a path without wildcards is removed, alone or with a parent. */
+  /**
+   * Returns whether the value at a path without wildcards is removed, either directly or as part of
+   * a removed parent.
+   */
   public boolean removes(String path) {
     Set<String> remaining = paths;
     for (String name : path.split("\\.", -1)) {
@@ -89,7 +92,10 @@ public final class JsonRedactor {
     }
   }
 
-  /** Visits the value that starts with the current token. The parser limits the recursion. */
+  /**
+   * Reports the ranges to remove within the value that starts at the current token. The parser's
+   * nesting limit bounds the recursion.
+   */
   private static void visit(
       byte[] json, JsonParser parser, Set<String> remaining, RangeConsumer matches)
       throws IOException {
@@ -113,7 +119,10 @@ public final class JsonRedactor {
     }
   }
 
-  /** Returns what remains of the paths inside the field with this name, or the array element. */
+  /**
+   * Descends into a field or array element, and returns the unmatched rest of each path that still
+   * applies there. For example, {@code a.b} becomes {@code b} inside the field {@code a}.
+   */
   private static Set<String> follow(Set<String> paths, String name, boolean isElement) {
     Set<String> remaining = new HashSet<>();
     for (String path : paths) {

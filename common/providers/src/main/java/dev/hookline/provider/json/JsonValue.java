@@ -12,7 +12,6 @@ public record JsonValue(Kind kind, String text) {
   public enum Kind {
     /** The path is not in the body. */
     ABSENT("nothing"),
-    /** A JSON null. */
     NULL("null"),
     /** A string of at most {@link FieldReader#MAX_VALUE_BYTES}. */
     STRING("a string"),
@@ -20,15 +19,11 @@ public record JsonValue(Kind kind, String text) {
     INTEGER("a number"),
     /** Any other number. */
     DECIMAL("a number"),
-    /** True. */
     TRUE("a boolean"),
-    /** False. */
     FALSE("a boolean"),
-    /** A longer string, which was not read. */
+    /** A string of more than {@link FieldReader#MAX_VALUE_BYTES}, which was not read. */
     OVERLONG("a long string"),
-    /** An object. */
     OBJECT("an object"),
-    /** An array. */
     ARRAY("an array");
 
     private final String description;
@@ -46,7 +41,7 @@ public record JsonValue(Kind kind, String text) {
   /** The value of a path that is not in the body. */
   public static final JsonValue ABSENT = new JsonValue(Kind.ABSENT, "");
 
-  /** Returns false for an absent value, null and the empty string. */
+  /** Returns whether there is a value other than null and the empty string. */
   public boolean isPresent() {
     return kind != Kind.ABSENT && kind != Kind.NULL && !(kind == Kind.STRING && text.isEmpty());
   }

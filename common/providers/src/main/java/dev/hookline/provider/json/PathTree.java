@@ -80,8 +80,8 @@ public final class PathTree {
   }
 
   /**
-   * Adds an array of objects and returns this tree. Only elements that pass the filter are kept, so
-   * the array may have any length.
+   * Selects an array of objects for reading, and returns this tree. Only elements that pass the
+   * filter are kept, so the array may have any length.
    *
    * @param paths the paths to read, relative to each element
    */
@@ -93,8 +93,9 @@ public final class PathTree {
   }
 
   /**
-   * Adds one field of each element of an array, for {@link Fields#values}. {@link Fields#kind}
-   * tells an empty array from a missing one. Returns this tree.
+   * Selects one field of each element of an array for {@link Fields#values}, and returns this tree.
+   * The array itself is selected too, so {@link Fields#kind} can tell an empty array from a missing
+   * one.
    */
   public PathTree withValues(String array, String field) {
     node(array).selected = true;

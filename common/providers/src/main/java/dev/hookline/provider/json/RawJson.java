@@ -14,7 +14,10 @@ import java.util.function.Consumer;
  * @param start the offset of the opening quote, bracket or brace
  */
 record RawJson(byte[] json, int start) {
-  /** Decodes the start of the string, or returns the start of the JSON of a container. */
+  /**
+   * Returns about the first {@code maxBytes} of the value, decoded if it is a string, and as raw
+   * JSON if it is an object or array.
+   */
   String text(int maxBytes) {
     if (json[start] == '"') {
       return decode(start, maxBytes);

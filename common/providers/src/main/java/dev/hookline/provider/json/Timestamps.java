@@ -38,7 +38,8 @@ public final class Timestamps {
           .withResolverStyle(ResolverStyle.STRICT);
 
   /**
-   * The usual form, with 0 for a digit. An event has many such times, and {@link #FORMAT} is slow.
+   * The most common timestamp format, where 0 stands for any digit. It has a fast path, because an
+   * event has many such timestamps and {@link #FORMAT} is slow.
    */
   private static final String UTC_SECONDS = "0000-00-00T00:00:00Z";
 
@@ -49,14 +50,17 @@ public final class Timestamps {
 
   private static final Pattern LONG_EPOCH_NUMBER = Pattern.compile("[0-9]{1,19}(\\.[0-9]{1,20})?");
 
-  /** As milliseconds this is in 1973, and as seconds in the year 5138. */
+  /**
+   * The smallest number that is read as epoch milliseconds instead of seconds. As milliseconds it
+   * is in 1973, and as seconds it would be in the year 5138.
+   */
   private static final double MIN_EPOCH_MILLIS = 1e11;
 
   private Timestamps() {}
 
   /**
-   * Parses a time whose format is not known: ISO 8601, the seconds since 1970, or from 10^11 on the
-   * milliseconds. It has the precision and range of {@link #read}.
+   * Parses a time in an unknown format: ISO 8601, epoch seconds, or epoch milliseconds if the
+   * number is at least 10^11. The result has the precision and range of {@link #read}.
    */
   public static Optional<Instant> parseAny(String text) {
     if (isUtcSeconds(text)) {
@@ -70,7 +74,7 @@ public final class Timestamps {
   }
 
   /**
-   * Parses ISO 8601, or a time since 1970 whose unit is known.
+   * Parses ISO 8601, or an epoch timestamp in a known unit.
    *
    * @param fractionDigits 0 for seconds, up to 9 for nanoseconds
    */
@@ -85,8 +89,8 @@ public final class Timestamps {
   }
 
   /**
-   * Parses a date and time without an offset, such as {@code 2026-03-02 09:00:00}. A time that the
-   * zone has twice, because its clocks were set back, is the earlier one.
+   * Parses a date and time without an offset, such as {@code 2026-03-02 09:00:00}. If the time
+   * occurs twice in the zone because clocks were set back, the earlier instant is returned.
    */
   public static Optional<Instant> parseLocal(String text, ZoneId zone) {
     try {

@@ -10,7 +10,7 @@ import dev.hookline.provider.json.PathTree;
 import java.time.Instant;
 import java.util.List;
 
-/** Reads an incident. */
+/** Reads the incident from a PagerDuty event. */
 final class PagerDutyIncidents {
   static final List<String> PATHS =
       PathTree.paths(
@@ -30,7 +30,8 @@ final class PagerDutyIncidents {
     if (!isIncident
         || fields.id("id").isEmpty()
         || event.time().source() == EventTimeSource.RECEIVED
-        // Only the event has the time of the resolution, so a later change must not replace it.
+        // Only the incident.resolved event has the time of the resolution, so later events about a
+        // resolved incident must not replace its row.
         || (!resolved && fields.string("status").equals("resolved"))) {
       return List.of();
     }

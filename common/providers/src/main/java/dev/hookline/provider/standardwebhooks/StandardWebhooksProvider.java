@@ -12,15 +12,15 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Any sender that follows the <a href="https://www.standardwebhooks.com">Standard Webhooks</a>
- * specification. The signature covers id, timestamp and body, so a captured delivery can neither be
- * changed nor sent again later. Only the symmetric signature ({@code v1}) is read.
+ * The provider for any sender that follows the <a href="https://www.standardwebhooks.com">Standard
+ * Webhooks</a> specification. The signature covers id, timestamp and body, so a captured delivery
+ * can neither be changed nor sent again later. Only the symmetric signature ({@code v1}) is read.
  *
- * <p>Unlike for a custom source, the job reads the event time, because older records lack it.
+ * <p>For a custom source, the gateway writes the event time into the Kafka record. For this
+ * provider, the job reads it from the payload, because older records do not have it.
  */
 public final class StandardWebhooksProvider extends CustomProvider {
 
-  /** The provider's name. */
   public static final String NAME = "standard-webhooks";
 
   private static final SourceDescription DESCRIPTION =
@@ -37,12 +37,11 @@ public final class StandardWebhooksProvider extends CustomProvider {
   private static final String TIME_FIELD = "timestamp";
   private static final PathTree REQUIRED_FIELDS = PathTree.of(List.of(TIME_FIELD));
 
-  /** Creates the provider. */
   public StandardWebhooksProvider() {
     super(NAME, DESCRIPTION);
   }
 
-  /** Returns the specification's minimum. */
+  /** Returns the minimum key length in bytes that the specification requires. */
   @Override
   protected int minKeyBytes() {
     return 24;

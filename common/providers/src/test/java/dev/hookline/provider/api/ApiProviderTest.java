@@ -21,7 +21,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The limits of each field are tested against the gateway, in its OpenApiTest. */
+/**
+ * Tests the provider of the report API. The limits of each field are tested in the gateway's
+ * OpenApiTest.
+ */
 class ApiProviderTest {
 
   private static final Instant NOW = Instant.parse("2026-03-02T12:00:00Z");
@@ -155,7 +158,10 @@ class ApiProviderTest {
     assertThat(error(type, body(more), ContentType.JSON).orElseThrow()).contains(expected);
   }
 
-  /** Each character stands for one byte. The job would store all of these as U+FFFD. */
+  /**
+   * Each character of an id stands for one byte of the body. The job would store all of these ids
+   * with U+FFFD.
+   */
   @ParameterizedTest
   @CsvSource({"\\ud800", "\\u0000", "\u00c1\u0081"})
   void rejectsAnIdThatCannotBeStoredAsItIs(String id) {

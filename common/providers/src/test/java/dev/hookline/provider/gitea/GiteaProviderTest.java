@@ -20,7 +20,10 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** The bodies are shortened deliveries of Gitea 1.25.5. Only Forgejo's run is written by hand. */
+/**
+ * Tests the Gitea provider with shortened real deliveries of Gitea 1.25.5. Only the body of
+ * Forgejo's run is written by hand.
+ */
 class GiteaProviderTest {
   @Test
   void aReviewHasItsSenderAndTheTimeOfTheUpdate() {

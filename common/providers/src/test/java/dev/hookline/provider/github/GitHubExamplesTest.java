@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Every body that GitHub has published as an example. */
+/** Normalizes every example payload that GitHub has published. */
 class GitHubExamplesTest {
 
   private static List<Example> examples;

@@ -25,7 +25,7 @@ public final class CloneOptions {
               + " 'origin' remote.")
   private String url = "";
 
-  /** Opens a clone for the caller to close, and prints the warnings about it. */
+  /** Opens a clone and prints any warnings about it. The caller must close the clone. */
   public GitClone open(Path directory, Terminal terminal) throws IOException {
     return GitClone.open(directory, url, branch, warning -> terminal.log("warning: " + warning));
   }

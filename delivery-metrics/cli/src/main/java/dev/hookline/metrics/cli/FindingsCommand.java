@@ -18,7 +18,9 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code hookline findings}. */
+/**
+ * The {@code hookline findings} command, which prints shifts, stalls, and flaky or starved jobs.
+ */
 @Command(
     name = "findings",
     description = "Show what changed and since when: shifts, stalls and flaky jobs.",
@@ -60,7 +62,10 @@ public final class FindingsCommand extends JsonCommand {
     return ExitCode.OK;
   }
 
-  /** Prints the main findings of a {@link FindingsAnswer} with their effects, and the coverage. */
+  /**
+   * Prints the main findings of a {@link FindingsAnswer} with their effects, and then how many
+   * metrics had enough data to be tested.
+   */
   public static void print(Terminal terminal, String org, JsonNode answer) {
     answer.get("findings").forEach(finding -> printFinding(terminal, org, finding));
     terminal.printLine(summary(answer));

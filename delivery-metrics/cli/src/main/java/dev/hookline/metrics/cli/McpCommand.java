@@ -26,7 +26,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** {@code hookline mcp}. */
+/** The {@code hookline mcp} command, which serves the read API over the Model Context Protocol. */
 @Command(
     name = "mcp",
     description = "Serve the metrics and findings to a coding agent.",
@@ -46,7 +46,7 @@ public final class McpCommand extends InstallationCommand {
     McpSyncServer server =
         McpServer.sync(stdio)
             .serverInfo("hookline", command.root().version()[0].replace("hookline ", ""))
-            // One call at a time: an agent cannot flood ClickHouse.
+            // Handle one call at a time, so that an agent cannot flood ClickHouse.
             .immediateExecution(true)
             .tools(
                 Stream.of(ReadOperation.values())
@@ -83,7 +83,10 @@ public final class McpCommand extends InstallationCommand {
     return new SyncToolSpecification(tool, (exchange, request) -> answer(operation, request));
   }
 
-  /** Loads the installation for each call, so the stack may start after the agent. */
+  /**
+   * Answers one tool call. The installation is loaded for each call, so that the stack may start
+   * after the agent.
+   */
   private CallToolResult answer(ReadOperation operation, CallToolRequest request) {
     Map<String, String> arguments = new HashMap<>();
     if (request.arguments() != null) {

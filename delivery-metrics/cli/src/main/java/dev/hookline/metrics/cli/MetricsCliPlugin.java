@@ -34,7 +34,10 @@ public final class MetricsCliPlugin implements CliPlugin {
     return ConnectWithImport.COMMANDS;
   }
 
-  /** Only a checkout has this directory. The archive has these rules in conf/rules. */
+  /**
+   * Adds the alert rules in delivery-metrics/conf/rules when running from a checkout. The release
+   * archive has no such directory, because it ships these rules in conf/rules.
+   */
   @Override
   public CliContext withDefaults(CliContext context) {
     Path rules = context.root().resolve("delivery-metrics/conf/rules").toAbsolutePath();

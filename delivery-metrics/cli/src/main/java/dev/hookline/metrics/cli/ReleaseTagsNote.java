@@ -8,7 +8,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 
-/** Tells which tags of an imported clone are deployments, and how to choose others. */
+/**
+ * Builds the note that tells the user which tags of an imported clone count as deployments, and how
+ * to count others.
+ */
 final class ReleaseTagsNote {
 
   private ReleaseTagsNote() {}
@@ -44,7 +47,7 @@ final class ReleaseTagsNote {
       return note;
     }
     List<String> others = families.stream().skip(1).map(ReleaseTagsNote::nameOf).toList();
-    // A rule turns the default off, so the main family needs a rule too.
+    // Any catalog rule turns the default off, so the tags that count now need a rule too.
     return note
         + ("\nOther tags count only by a rule in the catalog: " + firstFew(others) + ".\n")
         + ("To count " + others.get(0) + " too, ")
@@ -55,7 +58,10 @@ final class ReleaseTagsNote {
     return family.name().equals("*") ? "versions without a prefix" : family.name();
   }
 
-  /** Keeps the words of a tag: {@code live-*} for live-7, and {@code v*-rc*} for v1.0-rc.1. */
+  /**
+   * Returns a glob pattern for similar tags, such as {@code live-*} for live-7, or {@code v*-rc*}
+   * for v1.0-rc.1.
+   */
   private static String patternLike(String tag) {
     return VersionTag.parse(tag)
         .map(version -> version.prefix() + "*" + untilFirstNumber(version.suffix()))

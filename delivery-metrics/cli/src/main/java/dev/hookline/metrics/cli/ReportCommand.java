@@ -16,7 +16,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code hookline report}. */
+/** The {@code hookline report} command, which exports the main pages as one HTML file. */
 @Command(
     name = "report",
     description = "Export the main pages as one HTML file, to e-mail or archive.")

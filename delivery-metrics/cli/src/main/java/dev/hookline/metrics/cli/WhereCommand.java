@@ -24,7 +24,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code hookline where}. */
+/**
+ * The {@code hookline where} command, which searches for issues, changes and webhook deliveries.
+ */
 @Command(
     name = "where",
     description = "Show whether an issue is live, or what happened to a delivery.",

@@ -25,12 +25,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An erasure reaches the catalogs and the facts, and changes no number of a team. */
+/**
+ * Tests that an erasure reaches the catalogs and the facts, and leaves the teams' metrics
+ * unchanged.
+ */
 class FactErasureIT {
   @RegisterExtension
   static final ServersExtension STACK = ServersExtension.with(ServerType.CLICKHOUSE);
 
-  /** Only the catalog connects her logins in GitHub and Jira. */
+  /** A catalog that is the only link between the person's GitHub and Jira logins. */
   private static final String CATALOG =
       """
       {"people":{"Barbara Liskov":["github:barbara","jira:bliskov"]},\

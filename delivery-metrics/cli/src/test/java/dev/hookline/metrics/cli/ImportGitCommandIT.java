@@ -27,7 +27,7 @@ class ImportGitCommandIT extends ImportingInstallation {
     assertThat(hookline(command))
         .contains("The metrics do not show this yet, and no worker responds");
 
-    // This worker computes the facts 2 s after the command has asked whether it runs.
+    // This fake worker computes the facts 2 s after the command has checked that it is running.
     CompletableFuture<Void> asked = new CompletableFuture<>();
     CompletableFuture<Void> computed =
         asked.thenRunAsync(

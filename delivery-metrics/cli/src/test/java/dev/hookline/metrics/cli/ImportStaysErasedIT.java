@@ -12,7 +12,10 @@ import org.eclipse.jgit.lib.PersonIdent;
 import org.eclipse.jgit.revwalk.RevCommit;
 import org.junit.jupiter.api.Test;
 
-/** A provider and a clone still know a person who was erased. */
+/**
+ * Tests that an erased person stays erased after an import from a provider or a clone that still
+ * has the name.
+ */
 class ImportStaysErasedIT extends ImportingInstallation {
   @Test
   void afterAnImport() {

@@ -21,7 +21,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code panel}, {@code explain} and {@code catalog} on a real engine with a few events. */
+/**
+ * Tests {@code panel}, {@code explain} and {@code catalog} on a real ClickHouse with a few events.
+ */
 class NumbersCommandsIT {
 
   @RegisterExtension
@@ -49,7 +51,7 @@ class NumbersCommandsIT {
                 new EventIdentity(org, "github", id), "push", push, Instant.now()));
       }
     }
-    // Only wayne has ever had an incident. Neither it nor stark sends webhooks.
+    // Both organisations only report through the API, and only wayne has ever had an incident.
     for (int i = 1; i <= 5; i++) {
       String service = i < 5 ? "orders" : "search";
       report(rows, "stark", "deployment", "d" + i, service, "at", 20 * i);

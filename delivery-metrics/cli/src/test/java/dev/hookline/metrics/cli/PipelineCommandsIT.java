@@ -13,7 +13,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** What the delivery metrics add to the pipeline's commands. No worker runs. */
+/** Tests what the delivery metrics add to the pipeline's commands, without a running worker. */
 class PipelineCommandsIT extends ImportingInstallation {
 
   @Test

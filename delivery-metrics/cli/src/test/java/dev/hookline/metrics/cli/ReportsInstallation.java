@@ -10,7 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 
-/** Runs commands against an installation of which only ClickHouse runs. */
+/** Runs commands against an installation in which only ClickHouse is running. */
 record ReportsInstallation(Path home, Path file) {
 
   static ReportsInstallation create(Path home, MigratedDatabase database) throws IOException {

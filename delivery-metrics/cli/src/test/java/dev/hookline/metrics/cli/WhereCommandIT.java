@@ -40,7 +40,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What {@code where} prints. SearchIT in delivery-metrics/reports tests what the search finds. */
+/**
+ * Tests the output of {@code where}. SearchIT in delivery-metrics/reports tests the search itself.
+ */
 class WhereCommandIT {
   @RegisterExtension
   static final ServersExtension SERVERS = ServersExtension.with(ServerType.CLICKHOUSE);

@@ -10,7 +10,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
 
-/** The filters. Runs within {@link WebPageIT}. */
+/** Tests the page's filters, as part of {@link WebPageIT}. */
 abstract class FilterChecks {
   private final MetricsBrowser console;
   private final Browser browser;
@@ -28,7 +28,7 @@ abstract class FilterChecks {
     browser.awaitText("#scope", "acme, team shop");
     browser.awaitText("#panel-time-in-status .tag", "all teams");
 
-    // No panel about CI knows teams.
+    // The team filter is hidden, because no CI panel supports it.
     browser.click("nav [data-page=ci]");
     browser.awaitText("#panel-ci-summary", "Success rate");
     browser.awaitTrue("!document.forms.filters.team.offsetParent");
@@ -124,7 +124,7 @@ abstract class FilterChecks {
     assertThat(browser.strings(shown)).endsWith("more", "repo", "period", "tz");
   }
 
-  /** Types into a filter, and returns what it then offers. */
+  /** Types into a filter, and returns the suggestions that it shows. */
   private List<String> search(String filter, String text) {
     browser.awaitTrue("document.forms.filters.org.length > 0");
     browser.evaluate("document.querySelector('#filters > [aria-expanded=false]')?.click()");

@@ -15,8 +15,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Findings, and the marks that they give. Runs within {@link WebPageIT}. The console caches its
- * responses, so each test has its own {@code from}.
+ * Tests how the page shows findings and their markers, as part of {@link WebPageIT}. The console
+ * caches its responses, so each test uses a different {@code from}.
  */
 abstract class FindingChecks {
   private static final String COMPUTATION =

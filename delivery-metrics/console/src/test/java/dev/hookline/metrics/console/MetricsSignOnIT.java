@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** The sign-on with every route, panel and explanation of the delivery metrics. */
+/** Tests the sign-on with every route, panel and explanation of the delivery metrics. */
 class MetricsSignOnIT extends SignOnChecks {
   private static final String ISSUE =
       """
@@ -106,7 +106,10 @@ class MetricsSignOnIT extends SignOnChecks {
         .toList();
   }
 
-  /** Returns the parameter for an object of the page of a change, a deployment or the like. */
+  /**
+   * Returns the id parameter that a trace page, such as that of a change, needs; empty for other
+   * paths.
+   */
   private static String idFor(String path) {
     String kind = path.replace("/api/", "");
     if (!MetricsConsolePlugin.TRACE_PAGES.containsKey(kind)) {

@@ -8,7 +8,7 @@ import dev.hookline.testsupport.browser.Browser;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
-/** An organisation that has only Stripe. Runs within {@link WebPageIT}. */
+/** Tests the page of an organisation whose only source is Stripe, as part of {@link WebPageIT}. */
 abstract class OwnWebhookChecks {
   private static final String TABS = "nav a:not([hidden])";
 

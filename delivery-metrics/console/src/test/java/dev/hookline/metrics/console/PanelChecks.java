@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.openqa.selenium.Keys;
 
-/** Headline numbers, charts and the report. Runs within {@link WebPageIT}. */
+/** Tests the headline numbers, the charts and the report, as part of {@link WebPageIT}. */
 abstract class PanelChecks {
   private final MetricsBrowser console;
   private final Browser browser;
@@ -293,7 +293,10 @@ abstract class PanelChecks {
     return !isInTitle && !column.matches("url|link|.*_(link|verdict|trend)");
   }
 
-  /** An age and a frequency change with the clock. */
+  /**
+   * Asserts that a cell shows the expected text, except for ages and frequencies, which depend on
+   * the clock.
+   */
   private static void assertText(Panel panel, String shown, String expected) {
     boolean isAge =
         panel.sql().contains("now64") && expected.matches(".*\\d (working )?(s|min|h|d)");

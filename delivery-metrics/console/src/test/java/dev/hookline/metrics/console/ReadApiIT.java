@@ -30,7 +30,9 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Holds {@code /api/v1} against its OpenAPI description, on a console that shows people. */
+/**
+ * Checks {@code /api/v1} against its OpenAPI description, on a console that shows personal data.
+ */
 class ReadApiIT {
   @RegisterExtension
   static final ServersExtension SERVERS = ServersExtension.with(ServerType.CLICKHOUSE);
@@ -166,7 +168,10 @@ class ReadApiIT {
     }
   }
 
-  /** Stricter than JSON Schema: a field that is not described fails too. */
+  /**
+   * Asserts that a value matches its schema. Unlike in JSON Schema, an undescribed field also
+   * fails.
+   */
   private void assertMatches(String path, JsonNode value, JsonNode schema) {
     if (schema.has("$ref")) {
       String reference = schema.get("$ref").asText();

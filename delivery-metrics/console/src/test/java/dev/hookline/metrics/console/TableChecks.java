@@ -9,7 +9,7 @@ import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Sorting, metric cells and CSV. Runs within {@link WebPageIT}. */
+/** Tests sorting, metric cells and CSV export, as part of {@link WebPageIT}. */
 abstract class TableChecks {
   private final MetricsBrowser console;
   private final Browser browser;
@@ -32,9 +32,9 @@ abstract class TableChecks {
     assertThat(sortBy(1)).containsExactly("descending", "PR#11", "pr#10", "pr#9", "");
   }
 
-  /** The waiting times grow, so a refresh replaces the card. */
   @Test
   void theOrderAndTheFocusSurviveARefresh() {
+    // The waiting times keep growing, so each refresh replaces the card.
     String card = "#panel-waiting-for-review ";
     console.open("page=issues");
     browser.evaluate(

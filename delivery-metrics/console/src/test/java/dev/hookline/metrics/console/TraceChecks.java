@@ -28,7 +28,7 @@ abstract class TraceChecks {
 
   @AfterEach
   void assertNoUuid() {
-    // A line for the catalog needs the id.
+    // The corrections card is exempt, because its catalog lines need the id.
     assertThat(String.join("", browser.texts("main :is(h1, .card):not(#trace-corrections)")))
         .doesNotContainPattern("[0-9a-f]{8}-[0-9a-f]{4}-");
   }

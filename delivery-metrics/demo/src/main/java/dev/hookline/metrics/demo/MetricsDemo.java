@@ -133,7 +133,7 @@ public final class MetricsDemo implements DemoPlugin {
     printFindings(terminal, installation, ORG, "");
   }
 
-  /** Prints the findings of a service, or of all if it is empty. */
+  /** Prints the findings of one service, or all findings if {@code service} is empty. */
   static void printFindings(
       Terminal terminal, Installation installation, String org, String service) {
     terminal.print("");

@@ -13,7 +13,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * The application's directories of jars replace those of the pipeline, which {@code DemoIT} tests.
+ * Tests that the application's jar directories can replace the pipeline's, which {@code DemoIT}
+ * tests.
  */
 class ApplicationJarsIT {
   @ParameterizedTest

@@ -68,7 +68,8 @@ abstract class GiteaChecks {
     }
     assertComments(oracle);
 
-    // This release contains all earlier changes again. Its comment comes after any repeated one.
+    // This release contains all earlier changes again. Any wrongly repeated comment would arrive
+    // before the comment for this release.
     team.release("v1.3.0");
     assertComments(new GiteaOracle(gitea, team));
     JsonNode audit = stack.succeed("audit", "--wait=" + TIMEOUT.toSeconds(), "--json");
@@ -83,7 +84,7 @@ abstract class GiteaChecks {
     output("catalog", "apply", catalog.toString());
   }
 
-  /** Enters in Gitea what {@code connect gitea} prints. */
+  /** Creates the webhook in Gitea with the values that {@code connect gitea} prints. */
   private void connect() throws Exception {
     String instructions = output("connect", "gitea", "acme", "--server=" + gitea.url());
     Map<String, String> config =
@@ -102,7 +103,10 @@ abstract class GiteaChecks {
     team.release("v1.0.0");
   }
 
-  /** The rule starts after an organisation's first event, and skips earlier deployments. */
+  /**
+   * Waits until the comment rule has started. It starts after an organisation's first event, and
+   * skips earlier deployments.
+   */
   private void awaitCommentRule() {
     String sql = "SELECT org FROM outbox_rule_starts WHERE rule = 'live-on-gitea'";
     try (OutboxDatabase outbox = new OutboxDatabase(stack.installation().outbox())) {
@@ -131,13 +135,14 @@ abstract class GiteaChecks {
     String forwarded = team.open("Fast-forward", 2);
     team.review(forwarded, "COMMENT");
     team.merge(forwarded, "fast-forward-only");
-    // A webhook lists 5 commits of a push. Of a new branch, Gitea also counts only 10.
+    // Gitea's webhook lists only 5 commits of a push, and counts at most 10 for a new branch.
     String large = team.open("Many commits", 12);
     team.pushToMain(8);
     team.merge(large, "rebase");
     gitea.patch(team.open("Abandoned", 1), Map.of("state", "closed"));
     team.merge(team.open("Merged before the release, but not in it", 1), "squash");
-    // A comment names the first release that is known, so v1.2.0 must not overtake v1.1.0.
+    // A comment names the first release that Hookline sees, so wait for those of v1.1.0 before
+    // publishing v1.2.0.
     assertComments(new GiteaOracle(gitea, team));
     team.pushAnnotatedTag("v1.2.0", "origin/main~1");
     team.release("v1.2.0");
@@ -186,7 +191,8 @@ abstract class GiteaChecks {
   }
 
   /**
-   * Gitea reads its clock again for a review's webhook. Both bounds are usually the same second.
+   * Asserts that {@code time} is that of the first review. It accepts a range, usually of one
+   * second, because Gitea reads its clock again for the review's webhook.
    */
   private void assertTimeOfFirst(List<JsonNode> reviews, JsonNode time) {
     if (reviews.isEmpty()) {
@@ -198,7 +204,10 @@ abstract class GiteaChecks {
     }
   }
 
-  /** Checks the newest pull request first, because its comment is sent last. */
+  /**
+   * Asserts the comments of all pull requests. The newest is checked first, because its comment is
+   * sent last.
+   */
   private void assertComments(GiteaOracle oracle) throws Exception {
     for (JsonNode request : oracle.pullRequests()) {
       String path = REPOSITORY + "/issues/" + request.get("number") + "/comments";

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What happened in the team's repository, read from git and Gitea's API alone. Times are Unix
+ * Computes the expected results from git and Gitea's API alone, without Hookline. Times are epoch
  * seconds.
  */
 final class GiteaOracle {

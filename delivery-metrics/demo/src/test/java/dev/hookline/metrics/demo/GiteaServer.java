@@ -61,7 +61,7 @@ final class GiteaServer implements AutoCloseable {
       ENABLED = false
       """;
 
-  /** Gitea refuses to run as root, so root starts it as the user nobody. */
+  /** The id of the user nobody. Gitea refuses to run as root, so root starts it as this user. */
   private static final int NOBODY = 65_534;
 
   private static final boolean IS_ROOT = new UnixSystem().getUid() == 0;
@@ -75,7 +75,8 @@ final class GiteaServer implements AutoCloseable {
   private final ChildProcess process;
 
   /**
-   * Starts a copy of the program under /tmp: another user may be unable to read checkout and cache.
+   * Starts Gitea from a copy in /tmp, because the user nobody may be unable to read the checkout or
+   * the cache.
    */
   GiteaServer(Path program, Path log) throws IOException {
     directory = Files.createTempDirectory(Path.of("/tmp"), "hookline-gitea-");
@@ -169,7 +170,7 @@ final class GiteaServer implements AutoCloseable {
   private List<String> command(String... arguments) {
     List<String> command = new ArrayList<>();
     if (IS_ROOT) {
-      // A change of the user clears the parent-death signal.
+      // Changing the user clears the parent-death signal, so set it again.
       command.addAll(
           List.of(
               "setpriv",

@@ -47,7 +47,9 @@ final class GiteaTeam {
         .until(() -> !gitea.get(REPOSITORY).get("empty").asBoolean());
   }
 
-  /** Pushes new commits to the current branch, and returns them. They are written an hour apart. */
+  /**
+   * Pushes new commits, authored an hour apart, to the current branch, and returns their hashes.
+   */
   List<String> push(int commits) throws IOException {
     List<String> shas = new ArrayList<>();
     for (int hoursAgo = commits; hoursAgo > 0; hoursAgo--) {
@@ -97,7 +99,10 @@ final class GiteaTeam {
     return responseTimesByReviewId.get(review.get("id").asLong());
   }
 
-  /** Gitea refuses a merge while it still checks for conflicts. */
+  /**
+   * Merges a pull request. It retries, because Gitea refuses a merge while it still checks for
+   * conflicts.
+   */
   void merge(String pullRequest, String style) {
     awaitActivity(git("rev-parse", "HEAD"));
     Map<String, ?> merge = Map.of("Do", style, "delete_branch_after_merge", true);
@@ -131,7 +136,8 @@ final class GiteaTeam {
   }
 
   /**
-   * Gitea processes a push in the background. A faster merge or release would change its webhook.
+   * Waits until the activity feed contains the text. Gitea processes a push in the background, and
+   * a merge or release before that would change the push's webhook.
    */
   private void awaitActivity(String text) {
     await("an activity with " + text)
@@ -144,7 +150,10 @@ final class GiteaTeam {
     git("checkout", "-B", branch, "origin/main");
   }
 
-  /** Gitea's times are whole seconds. Two steps in one second could be confused unnoticed. */
+  /**
+   * Waits for the next second. Gitea's times are whole seconds, so a mix-up of two steps within one
+   * second would go unnoticed.
+   */
   private static void awaitNextSecond() {
     long second = Instant.now().getEpochSecond();
     await().atMost(TIMEOUT).until(() -> Instant.now().getEpochSecond() > second);

@@ -87,10 +87,10 @@ class MetricsStackIT {
     }
   }
 
-  /** This comes first, because the demo allows no other sender. */
   @Test
   @Order(1)
   void theDemoEndsWithItsCatalogTheLeadTimesAndCurrentFindings() throws IOException {
+    // This test runs first, because the demo allows no other sender.
     Path installation = new StackDirectory(HOME).installationFile();
     CommandRun demo = stack.run("demo", "--installation=" + installation, "--events=600", "--json");
 
@@ -101,7 +101,8 @@ class MetricsStackIT {
             stack.query(
                 "SELECT max(computed_at) >= (SELECT max(received_at) FROM v_events) FROM findings"))
         .isEqualTo("1");
-    // The demo sends only the newest events. A pull request that was opened before has no parts.
+    // The demo sends only the newest events, so a pull request that was opened earlier has no lead
+    // time stages.
     JsonNode leadTime =
         stack
             .installation()
@@ -171,7 +172,10 @@ class MetricsStackIT {
     }
   }
 
-  /** The providers' tests have recorded deliveries of the same Gitea. */
+  /**
+   * The checks against a real Gitea. The providers' tests use deliveries recorded from the same
+   * Gitea.
+   */
   @Nested
   @Thorough
   class Gitea extends GiteaChecks {
@@ -185,7 +189,7 @@ class MetricsStackIT {
     }
   }
 
-  /** A change that was written, reviewed, merged and deployed yesterday. */
+  /** Returns the webhooks of a change that was written, reviewed, merged and deployed yesterday. */
   private static List<Webhook> deployedChange() {
     String day = LocalDate.now(ZoneOffset.UTC).minusDays(1).toString();
     List<Webhook> webhooks = new ArrayList<>();

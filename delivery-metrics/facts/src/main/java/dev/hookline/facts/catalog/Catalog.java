@@ -9,22 +9,24 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An organisation's catalog, with the defaults filled in. A text that is not set is empty.
+ * An organisation's definition of its deployments, incidents, services, people and teams, with the
+ * defaults filled in. Strings that are not set are empty.
  *
  * @param deployments what counts as a deployment; never empty
  * @param production the environments that are production
  * @param deployingJobs the CI jobs whose deployment statuses count
  * @param rollbackWorkflows the CI workflows that restore the previous deployment
  * @param hotfixes the labels, branches and titles of pull requests that repair production
- * @param releaseBranches the branches that are cut from the line of development
+ * @param releaseBranches the branches that are cut from the development branch
  * @param mergeSubjects the subjects of merge commits
  * @param corrections in the order of the file
  * @param services sorted by name
  * @param people each person's accounts in lower case, such as {@code github:octocat}
  * @param teams each team's members as written: persons or accounts
- * @param agents accounts or logins of coding agents in lower case, beside the well-known agents
- * @param bots accounts or logins of bots in lower case, beside the bots that the provider or the
- *     login marks
+ * @param agents accounts or logins of coding agents in lower case, in addition to the well-known
+ *     agents
+ * @param bots accounts or logins of bots in lower case, in addition to those recognised by the
+ *     provider's flag or by their login
  * @param timezone the default time zone of the working hours; UTC if it is not set
  */
 public record Catalog(
@@ -46,11 +48,11 @@ public record Catalog(
     ZoneId timezone,
     WorkSchedule workingHours) {
 
-  /** The catalog of an organisation that has applied none. */
+  /** The catalog that is used until an organisation applies its own. */
   public static final Catalog DEFAULT = of(Map.of());
 
   /**
-   * Reads a parsed catalog file. The table {@code catalogs} stores the same keys as JSON.
+   * Reads a parsed catalog file. The {@code catalogs} table stores the same keys as JSON.
    *
    * @param document maps, lists and scalars, as a YAML or JSON parser returns them
    * @throws IllegalArgumentException if a key is unknown or a value is wrong; it names the key
@@ -61,7 +63,8 @@ public record Catalog(
 
   /**
    * Validates a file that a user wants to apply. Unlike {@link #of}, it also rejects patterns that
-   * are probably mistakes. A stored catalog may have such patterns, and must stay valid.
+   * are probably mistakes. {@link #of} accepts them, because a catalog that is already stored must
+   * remain readable.
    *
    * @throws IllegalArgumentException whose message starts with the path of the wrong key
    */
@@ -117,7 +120,7 @@ public record Catalog(
   }
 
   /**
-   * One kind of deployment.
+   * An entry of {@code deployments}, which defines one way of detecting deployments.
    *
    * @param name the workflow's name
    * @param job the workflow's job that must succeed; if empty, the whole run
@@ -145,7 +148,7 @@ public record Catalog(
   }
 
   /**
-   * What the words of an issue mean.
+   * The patterns that classify issues.
    *
    * @param dropped the resolutions and statuses of issues whose work was not done
    * @param bugs the types and labels of issues that are bugs
@@ -157,11 +160,11 @@ public record Catalog(
    *
    * @param external the titles, labels and components of incidents that no deployment caused
    * @param matchAll whether an issue needs both a label and a type, not just either
-   * @param window the longest time from a rollout to an incident, revert or hotfix that fails it
+   * @param window how long after a rollout an incident, revert or hotfix still marks it as failed
    * @param severities the severities of the alerts that count
    * @param serviceLabels the labels that may name an alert's service, by priority
    * @param environmentLabels the labels that may name an alert's environment, by priority
-   * @param ignoredAlerts the names of the alerts that join no incident
+   * @param ignoredAlerts the names of the alerts that do not count as incidents
    */
   public record Incidents(
       Patterns labels,
@@ -186,7 +189,10 @@ public record Catalog(
       return severities.matches(alert.severity());
     }
 
-    /** Returns the name that an alert has for its service; may be empty. */
+    /**
+     * Returns the service name from the first of {@code serviceLabels} that an alert has; empty if
+     * it has none.
+     */
     public String serviceOf(ServiceAlert alert) {
       return serviceLabels.stream()
           .map(alert::label)
@@ -197,7 +203,7 @@ public record Catalog(
   }
 
   /**
-   * A service.
+   * An entry of {@code services}, which describes one deployable unit.
    *
    * @param team the team that owns it
    * @param aliases its other names in PagerDuty, Jira components, labels and reports
@@ -219,7 +225,10 @@ public record Catalog(
       Patterns tags,
       @Nullable DeployedFrom deployedFrom) {
 
-    /** Returns whether a name from another tool fits. The service's name is the default alias. */
+    /**
+     * Returns whether a name from another tool refers to this service. The aliases decide first,
+     * and if none matches, the name is compared with the service's own name, ignoring case.
+     */
     public boolean isCalled(String otherName) {
       Patterns.Decision alias = aliases.decide(List.of(otherName));
       return alias.decidedBy() == DecidedBy.NOBODY

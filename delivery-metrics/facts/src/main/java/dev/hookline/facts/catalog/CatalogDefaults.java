@@ -10,7 +10,10 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.List;
 
-/** The file defaults.yaml: what Hookline assumes that words mean, unless a catalog says more. */
+/**
+ * The built-in patterns and word lists from defaults.yaml. An organisation's catalog takes
+ * precedence over them.
+ */
 public final class CatalogDefaults {
 
   /** The file's text, with its comments. */
@@ -24,25 +27,39 @@ public final class CatalogDefaults {
   /** The logins of well-known coding agents, in lower case and without the suffix {@code [bot]}. */
   public static final List<String> AGENTS = ROOT.lowerCase("agents");
 
-  /** The logins of bots that have ordinary accounts. The view v_accounts repeats them. */
+  /**
+   * The logins of bots that have ordinary accounts. The {@code v_accounts} view has a copy of this
+   * list.
+   */
   public static final Patterns BOT_LOGINS = ROOT.patterns("bot_logins");
 
-  /** The names of standards, such as UTF in UTF-8. They look like the keys of Jira projects. */
+  /**
+   * The names of standards, such as UTF in UTF-8, which must not be mistaken for Jira project keys.
+   */
   public static final List<String> STANDARDS = ROOT.texts("standards");
 
-  /** The names of workflows and jobs that sound as if they deploy. No rule uses them. */
+  /** Workflow and job names that suggest a deployment. They are used only for setup hints. */
   public static final Patterns DEPLOYING_WORKFLOWS = ROOT.section("hints").patterns("workflows");
 
-  /** The types and labels of issues that sound like incidents. No rule uses them. */
+  /** Issue types and labels that suggest an incident. They are used only for setup hints. */
   public static final Patterns INCIDENT_WORDS = ROOT.section("hints").patterns("incidents");
 
-  /** The names of alerts that sound as if they are about the monitoring. No rule uses them. */
+  /**
+   * Alert names that suggest an alert about the monitoring itself. They are used only for setup
+   * hints.
+   */
   public static final Patterns MONITORING_ALERTS = ROOT.section("hints").patterns("alerts");
 
-  /** The names of programs that report the metrics of other services. No rule uses them. */
+  /**
+   * Names of exporters, which report the metrics of other services. They are used only for setup
+   * hints.
+   */
   public static final Patterns EXPORTERS = ROOT.section("hints").patterns("exporters");
 
-  /** The words that say nothing about the environment if a namespace has them. */
+  /**
+   * Words such as "review" that indicate an environment elsewhere, but are ignored in an alert's
+   * namespace, where they are often a product name.
+   */
   public static final List<String> PRODUCT_WORDS = ROOT.texts("product_words");
 
   private CatalogDefaults() {}

@@ -200,7 +200,10 @@ final class CatalogReader {
             : null);
   }
 
-  /** Ends a path with a slash, so that apps/cart does not hold apps/cart-api. The root is empty. */
+  /**
+   * Normalises a directory to end in a slash, so that apps/cart does not match apps/cart-api. The
+   * root directory becomes an empty string.
+   */
   private static String directory(Section section, String key, String path) {
     if (path.contains("*")) {
       throw section.error(

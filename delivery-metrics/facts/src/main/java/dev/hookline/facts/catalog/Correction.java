@@ -7,18 +7,18 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A line of the catalog that overrules the rules for one incident or deployment. A text that is not
- * set is empty.
+ * An entry of the catalog's {@code corrections}, which overrides the delivery rules for one
+ * incident or deployment. Strings that are not set are empty.
  *
- * @param incident the name of the incident; empty if the line corrects a deployment
+ * @param incident the name of the incident; empty if the entry corrects a deployment
  * @param deployment the name of the corrected deployment, or of the incident's cause; empty if no
  *     deployment caused the incident
  * @param service the service of that deployment
  * @param counts whether the deployment is production; null if the rules decide
  * @param failed whether the deployment's rollout failed; null if the rules decide
- * @param keepsCause whether the line sets only times, so that the rules find the incident's cause
- * @param openedAt the incident's real start; null if the reported start holds
- * @param resolvedAt the incident's real end; null if the reported end holds
+ * @param keepsCause whether the entry sets only times, so that the rules find the incident's cause
+ * @param openedAt the incident's real start; null to keep the reported start
+ * @param resolvedAt the incident's real end; null to keep the reported end
  */
 public record Correction(
     String incident,
@@ -31,7 +31,7 @@ public record Correction(
     @Nullable Instant openedAt,
     @Nullable Instant resolvedAt) {
 
-  /** What stands before the reason in the column {@code why_not}. */
+  /** The prefix of a correction's reason in the {@code why_not} column. */
   public static final String WHY_NOT_PREFIX = "corrected: ";
 
   private static final String NO_CAUSE = "none";
@@ -97,14 +97,17 @@ public record Correction(
   }
 
   /**
-   * Returns the names by which an incident is corrected, such as OPS-7, ops-7, 10042 and
+   * Returns the names that a correction can use for an incident, such as OPS-7, ops-7, 10042 and
    * jira:10042.
    */
   public static List<String> namesOfIncident(String source, String id, String key) {
     return List.of(key, key.toLowerCase(Locale.ROOT), id, source + ":" + id);
   }
 
-  /** Renames the repository in an incident's key, such as acme/shop#9, and in a service's name. */
+  /**
+   * Returns a copy that uses current repository names in the incident key, such as acme/shop#9, and
+   * in the service name.
+   */
   Correction renamed(UnaryOperator<String> currentName) {
     int hashIndex = incident.lastIndexOf('#');
     String incidentKey =
@@ -128,7 +131,10 @@ public record Correction(
     return !incident.isEmpty();
   }
 
-  /** Returns whether its deployment may belong to the service with this name. Ignores case. */
+  /**
+   * Returns whether this correction can apply to the given service, because it names either that
+   * service or none. Ignores case.
+   */
   public boolean allowsService(String name) {
     return service.isEmpty() || service.equalsIgnoreCase(name);
   }

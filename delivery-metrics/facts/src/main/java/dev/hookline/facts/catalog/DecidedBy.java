@@ -2,15 +2,15 @@ package dev.hookline.facts.catalog;
 
 import java.util.Locale;
 
-/** Who decided what a word means. */
+/** The source of a classification, such as whether an environment is production. */
 public enum DecidedBy {
   /** An entry of the organisation's catalog. */
   CATALOG,
-  /** A mark of the provider, such as GitLab's tier of an environment. */
+  /** A flag from the provider, such as GitLab's environment tier. */
   PROVIDER,
   /** An entry of {@link CatalogDefaults}. */
   DEFAULT,
-  /** Nothing classifies the word, so it does not count. */
+  /** No pattern or flag matched, so the name is unclassified. */
   NOBODY;
 
   /** Returns the name in lower case, as the views and the page show it. */

@@ -8,8 +8,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * One pattern of the catalog. {@code *} is any text, and case is ignored. {@code * prod *} matches
- * each name that has the word prod, such as {@code aws-prod}, {@code deployProd} and {@code prod2}.
+ * A case-insensitive wildcard pattern from the catalog, in which {@code *} matches any text. The
+ * special form {@code * prod *} matches any name that contains prod as a word, such as {@code
+ * aws-prod}, {@code deployProd} and {@code prod2}.
  *
  * @param text the pattern as written, with its {@code !} if it excludes
  * @param literals the texts between the asterisks, in lower case
@@ -19,7 +20,10 @@ public record Glob(String text, List<String> literals, boolean isWord) {
 
   private static final Pattern WORD_FORM = Pattern.compile("\\* ([^*]+) \\*");
 
-  /** Punctuation, the edge between letters and digits, and the P of deployProd and AWSProd. */
+  /**
+   * Matches word boundaries: punctuation, a switch between letters and digits, and camel case as in
+   * deployProd and AWSProd.
+   */
   private static final Pattern WORD_BOUNDARY =
       Pattern.compile(
           "[^\\p{L}\\d]+|(?<=\\d)(?=\\p{L})|(?<=\\p{L})(?=\\d)"
@@ -35,12 +39,12 @@ public record Glob(String text, List<String> literals, boolean isWord) {
     return new Glob(text, List.of(form.split("\\*", -1)), isWord);
   }
 
-  /** Returns whether the names that it matches are left out. */
+  /** Returns whether this is an exclusion, which is a pattern that starts with {@code !}. */
   public boolean excludes() {
     return text.startsWith("!");
   }
 
-  /** Returns whether it matches a name, whether it excludes or not. */
+  /** Returns whether a name matches this pattern, ignoring a leading {@code !}. */
   public boolean matches(String name) {
     String lowerCase = name.toLowerCase(Locale.ROOT);
     if (!isWord) {
@@ -71,7 +75,10 @@ public record Glob(String text, List<String> literals, boolean isWord) {
     return lowerCase.endsWith(last) && position + last.length() <= lowerCase.length();
   }
 
-  /** Returns the longest text that each matching name has, in lower case; it may be empty. */
+  /**
+   * Returns the longest literal that every matching name must contain, in lower case. It may be
+   * empty.
+   */
   String longestLiteral() {
     return (isWord ? Stream.of(literals.get(1).split(" ", -1)) : literals.stream())
         .max(Comparator.comparingInt(String::length))

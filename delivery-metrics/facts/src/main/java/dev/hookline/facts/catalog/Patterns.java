@@ -7,8 +7,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A list of {@link Glob patterns} that says what some of a company's words mean. The first pattern
- * that matches decides. The catalog's patterns come before the defaults.
+ * An ordered list of {@link Glob patterns} that classifies names, such as environments or labels.
+ * The first matching pattern includes or excludes the name, and the catalog's patterns are tried
+ * before the defaults.
  *
  * @param listed the catalog's patterns
  * @param defaults the patterns of {@link CatalogDefaults}
@@ -19,7 +20,7 @@ public record Patterns(List<Glob> listed, List<Glob> defaults) {
   public static final Patterns NONE = of(List.of(), List.of());
 
   /**
-   * What a list says about a name.
+   * The result of matching a name against the patterns.
    *
    * @param matches false if the name is excluded, or no pattern matches it
    */
@@ -31,7 +32,10 @@ public record Patterns(List<Glob> listed, List<Glob> defaults) {
         listed.stream().map(Glob::of).toList(), defaults.stream().map(Glob::of).toList());
   }
 
-  /** Returns a new list of labels, with the value of each scoped label such as type::incident. */
+  /**
+   * Returns a new list with the labels and the value of each scoped label, such as incident for
+   * type::incident.
+   */
   public static List<String> namesOfLabels(List<String> labels) {
     List<String> names = new ArrayList<>(labels);
     for (String label : labels) {
@@ -52,12 +56,15 @@ public record Patterns(List<Glob> listed, List<Glob> defaults) {
     return matchesAny(List.of(name));
   }
 
-  /** Returns whether the list includes a thing with several names, such as an issue's labels. */
+  /**
+   * Returns whether the first pattern that matches any of the names is an inclusion. Use it for
+   * something with several names, such as an issue with its labels.
+   */
   public boolean matchesAny(Collection<String> names) {
     return decide(names).matches();
   }
 
-  /** Applies the first pattern that matches one of the names of a thing. */
+  /** Returns the decision of the first pattern that matches any of the names. */
   public Decision decide(Collection<String> names) {
     return firstMatch(listed, names, DecidedBy.CATALOG)
         .or(() -> firstMatch(defaults, names, DecidedBy.DEFAULT))
@@ -65,8 +72,8 @@ public record Patterns(List<Glob> listed, List<Glob> defaults) {
   }
 
   /**
-   * Returns texts in lower case, one of which is part of every name that the list includes. A query
-   * can use them to skip most other names. The text is empty for a pattern such as {@code *}.
+   * Returns lower-case substrings such that every included name contains at least one of them, so
+   * that a query can use them as a prefilter. A pattern such as {@code *} yields an empty string.
    */
   public List<String> requiredTexts() {
     return Stream.concat(listed.stream(), defaults.stream())

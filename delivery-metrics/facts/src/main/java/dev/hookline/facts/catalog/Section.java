@@ -19,8 +19,9 @@ import org.jspecify.annotations.Nullable;
 record Section(String path, Map<String, @Nullable Object> values, boolean checksPatterns) {
 
   /**
-   * Syntax that other tools have, and that names hardly ever contain: anchors, escapes, ranges,
-   * alternatives, and a dot that is repeated. {@code v1.*} and {@code [System] Incident} are valid.
+   * Detects syntax from regular expressions or shell globs, which real names hardly ever contain:
+   * anchors, escapes, ranges, alternatives and a repeated dot. It does not match {@code v1.*} or
+   * {@code [System] Incident}.
    */
   private static final Pattern FOREIGN_SYNTAX =
       Pattern.compile(
@@ -38,7 +39,7 @@ record Section(String path, Map<String, @Nullable Object> values, boolean checks
     return new Section(path, values, checksPatterns);
   }
 
-  /** Rejects every key but these. */
+  /** Throws if the section has any key other than the given keys. */
   Section allow(String... keys) {
     for (String key : values.keySet()) {
       if (!List.of(keys).contains(key)) {
@@ -94,12 +95,15 @@ record Section(String path, Map<String, @Nullable Object> values, boolean checks
     return texts(key).stream().map(text -> text.toLowerCase(Locale.ROOT)).toList();
   }
 
-  /** Reads one pattern or a list of patterns, which has no defaults. */
+  /** Reads a pattern or a list of patterns, without defaults. */
   Patterns patterns(String key) {
     return Patterns.of(patternTexts(key), List.of());
   }
 
-  /** Reads one pattern or a list of patterns, which come before the same key of the defaults. */
+  /**
+   * Reads a pattern or a list of patterns, and takes the default patterns from the same key in
+   * {@code defaults}.
+   */
   Patterns patterns(String key, Section defaults) {
     return Patterns.of(patternTexts(key), defaults.patternTexts(key));
   }

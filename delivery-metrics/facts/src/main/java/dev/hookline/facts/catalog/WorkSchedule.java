@@ -10,13 +10,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The catalog's {@code working_hours}.
+ * The working hours of an organisation and its teams, from the catalog's {@code working_hours}.
  *
  * @param teams the teams that have hours of their own, by name
  */
 public record WorkSchedule(WorkingHours organisation, Map<String, WorkingHours> teams) {
 
-  /** The days as a catalog writes them, from Monday. */
+  /** The names of the weekdays in a catalog, starting with Monday. */
   public static final List<String> DAYS = List.of("mon", "tue", "wed", "thu", "fri", "sat", "sun");
 
   private static final Pattern TIME = Pattern.compile("([01]?\\d|2[0-3]|24(?=:00)):([0-5]\\d)");

@@ -6,8 +6,8 @@ import java.time.zone.ZoneOffsetTransition;
 import java.time.zone.ZoneRules;
 
 /**
- * When people work: the same hours on some days of each week. A second is working time if the local
- * clock shows a working hour. A night shift belongs to the day on which it starts.
+ * When people work: the same hours on some days of each week. The hours are in local time, so they
+ * follow daylight saving time. A night shift belongs to the day on which it starts.
  *
  * <p>The components are columns of {@code fact_pull_requests}, so that {@code v_review_queue} can
  * measure the waits that have not ended.
@@ -22,7 +22,7 @@ public record WorkingHours(
 
   static final long DAY_SECONDS = 86_400;
 
-  /** 1970-01-01 was a Thursday. */
+  /** The weekday of 1970-01-01, a Thursday, counting from Monday as 0. */
   private static final long EPOCH_DAY_OF_WEEK = 3;
 
   /** Returns the default: Monday to Friday, all day. */
@@ -31,8 +31,8 @@ public record WorkingHours(
   }
 
   /**
-   * Returns the working seconds between two times; 0 if the second time is not later. It takes one
-   * step for each change of the clocks, however many days lie between the times.
+   * Returns the working seconds between two times; 0 if the second time is not later. The cost
+   * grows with the number of daylight saving transitions in between, not with the number of days.
    */
   public long secondsBetween(Instant from, Instant until) {
     ZoneRules rules = ZoneId.of(workTimezone).getRules();

@@ -1,4 +1,7 @@
-/** What an organisation says about its deployments, incidents, services, people and teams. */
+/**
+ * Parses and represents the catalog, in which an organisation defines its deployments, incidents,
+ * services, people and teams.
+ */
 @NullMarked
 package dev.hookline.facts.catalog;
 

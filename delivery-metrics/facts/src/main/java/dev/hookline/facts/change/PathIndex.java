@@ -10,7 +10,7 @@ import java.util.TreeMap;
 /** Finds the changes that touch a directory, without scanning all changes. */
 final class PathIndex {
 
-  /** The indexes of the changes, without boxes, because each update reads them all. */
+  /** A growable list of change indexes. It avoids boxing, because every update reads all lists. */
   private static final class Indexes {
     int[] values = new int[1];
     int size;
@@ -31,7 +31,10 @@ final class PathIndex {
 
   private final NavigableMap<String, Indexes> byDirectory = new TreeMap<>();
 
-  /** A path that is a directory stands for any file below that directory. */
+  /**
+   * The changes whose paths name a whole directory, meaning that any file below it may have
+   * changed.
+   */
   private final NavigableMap<String, Indexes> byWholeDirectory = new TreeMap<>();
 
   void update(Change change, boolean isAdded) {
@@ -43,7 +46,7 @@ final class PathIndex {
     }
   }
 
-  /** Adds the {@link Change#index indexes} of the changes that touch a directory, or may do so. */
+  /** Adds the {@link Change#index indexes} of the changes that touch, or may touch, a directory. */
   void addTouching(String directory, BitSet found) {
     List<Indexes> lists = new ArrayList<>();
     lists.addAll(byDirectory.subMap(directory, directory + Character.MAX_VALUE).values());

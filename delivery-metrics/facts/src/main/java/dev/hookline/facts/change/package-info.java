@@ -1,4 +1,7 @@
-/** What is a change: merged pull requests and direct commits, promotions, backports and reverts. */
+/**
+ * Finds the changes of a repository (merged pull requests and direct commits), and detects
+ * promotions, backports and reverts.
+ */
 @NullMarked
 package dev.hookline.facts.change;
 

@@ -11,9 +11,10 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Measures an attempt by its jobs. Run time is the time in which at least one job ran. Queue time
- * is the time in which no job ran and a job waited for a runner. Other time, such as a wait for an
- * approval, is neither. An attempt without known jobs keeps the provider's times.
+ * Computes the run time and queue time of a CI run's attempt from its jobs. Run time is the time in
+ * which at least one job ran. Queue time is the time in which no job ran and a job waited for a
+ * runner. Other time, such as a wait for an approval, is neither. An attempt without known jobs
+ * keeps the provider's times.
  */
 final class AttemptTimes {
   private final RunAttempt attempt;
@@ -70,7 +71,7 @@ final class AttemptTimes {
       Instant attemptEnd = Objects.requireNonNullElse(finishedAt, Instant.MAX);
       running.add(withinAttempt(startedAt, Objects.requireNonNullElse(completedAt, attemptEnd)));
     } else if (completedAt == null && queuedAt != null && finishedAt != null) {
-      // The later events of the job were lost, so it may have run all the time.
+      // The job's later events were lost, so assume that it ran until the attempt ended.
       running.add(withinAttempt(queuedAt, finishedAt));
     }
   }
@@ -86,7 +87,10 @@ final class AttemptTimes {
         .orElse(null);
   }
 
-  /** GitLab's duration lacks the child pipelines that their parent does not wait for. */
+  /**
+   * Returns whether a job of a child pipeline ended after the parent's last update. GitLab's
+   * reported duration does not include child pipelines that the parent does not wait for.
+   */
   private boolean hasChildThatEndedLater() {
     return attempt.jobs().stream()
         .filter(attempt::isInChildPipeline)
@@ -94,7 +98,10 @@ final class AttemptTimes {
         .anyMatch(completedAt -> completedAt != null && completedAt.isAfter(run.updatedAt()));
   }
 
-  /** Prefers the last job's end, because a run's time of update also moves after its end. */
+  /**
+   * Returns when an attempt ended. The end of the last job is preferred, because a run's update
+   * time can still change after the run has ended.
+   */
   private static Instant end(RunAttempt attempt) {
     List<Instant> ends = new ArrayList<>(List.of(attempt.run().startedAt()));
     Instant updatedAt = attempt.run().updatedAt();

@@ -12,11 +12,11 @@ import java.util.function.BinaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A job is flaky if it failed and then passed on the same commit. The pass may be in the same
- * attempt, in a later attempt, or in another run of the same workflow.
+ * Detects flaky CI jobs, which failed and then passed on the same commit. The pass may be in the
+ * same attempt, in a later attempt, or in another run of the same workflow.
  *
- * <p>Sibling pipelines often use the same job names. So a job of another child pipeline repeats the
- * failed job only if it was created after the failure.
+ * <p>Sibling child pipelines often use the same job names, so a job in another child pipeline
+ * counts as a retry only if it was created after the failure.
  */
 final class FlakyJobs {
   private static final Set<String> FAILURES = Set.of("failure", "timed_out");
@@ -36,7 +36,10 @@ final class FlakyJobs {
     attempts.forEach(attempt -> attempt.jobs().forEach(job -> addIfPassed(attempt, job)));
   }
 
-  /** Returns true for the job that failed, and false for the job that then passed. */
+  /**
+   * Returns whether a job failed and later passed. Only the failed job is flagged, not the retry
+   * that passed.
+   */
   boolean isFlaky(WorkflowRun run, WorkflowJob job) {
     Instant failedAt = job.completedAt();
     if (failedAt == null || !FAILURES.contains(job.conclusion())) {
@@ -66,7 +69,10 @@ final class FlakyJobs {
     return pass != null && !pass.at().isBefore(failedAt) && !areSiblings(pass.job(), failed);
   }
 
-  /** GitHub repeats no job within an attempt, but the jobs of a matrix may share their name. */
+  /**
+   * Returns whether two jobs with the same name ran side by side, as in a matrix, rather than as a
+   * retry. Outside GitLab, a job is never retried within an attempt.
+   */
   private static boolean areSiblings(WorkflowJob first, WorkflowJob second) {
     return !CiFacts.isGitLab(first)
         && first.runId() == second.runId()

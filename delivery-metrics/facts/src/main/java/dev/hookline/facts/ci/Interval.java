@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** A time between two epoch seconds. It is empty if its end is not after its start. */
+/** A time interval in epoch seconds. It is empty if its end is not after its start. */
 record Interval(long start, long end) {
 
   static Interval between(Instant start, Instant end) {

@@ -13,7 +13,8 @@ import java.util.stream.Stream;
 
 /**
  * Splits a GitLab pipeline into attempts. A retried pipeline keeps its id and has no attempt
- * number, so each failure or cancellation that a retry followed ends an attempt.
+ * number, so an attempt is taken to end at each failure or cancellation that was followed by a
+ * retry.
  */
 final class PipelineRetries {
 
@@ -51,7 +52,11 @@ final class PipelineRetries {
     return attempts;
   }
 
-  /** A failed pipeline also runs and fails again if somebody only plays a manual job. */
+  /**
+   * Returns whether a failure was followed by a retry, meaning that the pipeline then succeeded or
+   * an earlier job ran again. A second failure alone is no proof, because starting a manual job
+   * also makes a failed pipeline run and fail again. If no jobs are known, a retry is assumed.
+   */
   private static boolean wasRetried(
       WorkflowTransition failure, WorkflowTransition nextEnding, List<WorkflowJob> jobs) {
     if (jobs.isEmpty() || nextEnding.state().equals("success")) {
@@ -59,7 +64,8 @@ final class PipelineRetries {
     }
     Set<String> earlierNames =
         startedBefore(failure.at(), jobs).map(WorkflowJob::name).collect(Collectors.toSet());
-    // The newest state of a running pipeline has the time at which its last job started.
+    // Include the end time, because a running pipeline's newest state is dated by the start of its
+    // last job.
     return startedBefore(nextEnding.at().plusMillis(1), jobs)
         .filter(job -> !RunAttempt.startedBefore(job, failure.at()))
         .anyMatch(job -> earlierNames.contains(job.name()));
@@ -101,7 +107,10 @@ final class PipelineRetries {
         jobs);
   }
 
-  /** A retry starts when its jobs are created. Without known jobs, it starts at the failure. */
+  /**
+   * Returns when a retry started, which is when its first job was created, or the time of the
+   * failure if no jobs are known.
+   */
   private static Instant retriedAt(Instant failedAt, List<WorkflowJob> jobs) {
     return jobs.stream()
         .flatMap(

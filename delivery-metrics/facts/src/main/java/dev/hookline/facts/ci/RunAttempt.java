@@ -5,15 +5,16 @@ import dev.hookline.model.WorkflowRun;
 import java.time.Instant;
 import java.util.List;
 
-/** An attempt of a run, with the jobs that count for it. They include those of child pipelines. */
+/** One attempt of a CI run with its jobs, including the jobs of child pipelines. */
 record RunAttempt(WorkflowRun run, List<WorkflowJob> jobs) {
 
-  /** The clocks of runs and jobs may differ by this much. */
+  /** The tolerated difference between the timestamps of a run and those of its jobs. */
   private static final long CLOCK_SKEW_SECONDS = 2;
 
   /**
-   * Selects the jobs that count. A skipped job has a start, but never had a runner. A re-run lists
-   * the jobs that it did not repeat, with their times from the earlier attempt.
+   * Creates an attempt with only the jobs that belong to it. Skipped jobs are dropped, because they
+   * report a start time without ever having had a runner. So are jobs that a re-run did not repeat,
+   * which it lists with their times from the earlier attempt.
    */
   static RunAttempt of(WorkflowRun run, List<WorkflowJob> listedJobs) {
     Instant earliestStart = run.startedAt().minusSeconds(CLOCK_SKEW_SECONDS);
@@ -26,7 +27,10 @@ record RunAttempt(WorkflowRun run, List<WorkflowJob> jobs) {
             .toList());
   }
 
-  /** A job that ended without a runner counts by its end. */
+  /**
+   * Returns whether a job started before the given time. For a job that never got a runner, its end
+   * time is used.
+   */
   static boolean startedBefore(WorkflowJob job, Instant time) {
     Instant startedAt = job.startedAt();
     Instant completedAt = job.completedAt();

@@ -9,11 +9,14 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The child pipelines of one repository. A child is part of its parent, and may have children
- * itself. Until its parent is known, a child stands for itself.
+ * The parent-child relationships between the pipelines of one repository. A child pipeline counts
+ * as part of its parent, or as a run of its own while the parent is unknown.
  */
 public final class RunTree {
-  /** GitLab allows two levels of children. The limit also ends a cycle. */
+  /**
+   * The maximum number of ancestors to follow, which guards against cycles. GitLab itself allows
+   * two levels of children.
+   */
   private static final int MAX_DEPTH = 8;
 
   private final Map<Long, WorkflowRun> runsById = new HashMap<>();

@@ -22,9 +22,10 @@ final class RunnerWaits {
         .forEach(transition -> lastTransitionByJob.put(transition.jobId(), transition));
   }
 
-  /** Returns when the wait began; null if that is not known. */
+  /** Returns when a job began to wait for a runner; null if that is not known. */
   @Nullable Instant queuedAt(WorkflowJob job) {
-    // GitLab creates all jobs with the pipeline. They then wait for earlier stages, or for a click.
+    // GitLab creates all jobs with the pipeline. They then wait for earlier stages or a manual
+    // start, so their creation is not the start of the wait for a runner.
     if (CiFacts.isGitLab(job)) {
       return reportedQueuedAt(job);
     }
@@ -52,8 +53,9 @@ final class RunnerWaits {
   }
 
   /**
-   * Returns when the wait began by the duration that the provider reports; null without it. A job
-   * that never got a runner waited until its end, and GitLab's duration keeps growing after that.
+   * Returns when a job was queued, calculated from the queue duration that the provider reports;
+   * null if there is none. For a job that never got a runner, GitLab's duration keeps growing after
+   * the job has ended, so the result is limited to the job's creation.
    */
   static @Nullable Instant reportedQueuedAt(WorkflowJob job) {
     Instant startedAt = job.startedAt();

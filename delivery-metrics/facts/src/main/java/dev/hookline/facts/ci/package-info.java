@@ -1,4 +1,6 @@
-/** Attempts of CI runs, and their jobs. */
+/**
+ * Computes the facts about CI runs and their jobs: attempts, run times, queue times and flakiness.
+ */
 @NullMarked
 package dev.hookline.facts.ci;
 

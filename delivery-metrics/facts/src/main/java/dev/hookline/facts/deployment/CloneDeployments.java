@@ -14,8 +14,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The default for an imported clone: the tags of its main {@link TagFamily family} and of its
- * services are deployments, until the provider reports its first production deployment.
+ * Treats the release tags of an imported clone as deployments, up to the first production
+ * deployment that the provider reports. Release tags are those of the main {@link TagFamily tag
+ * family} and those that match a service's {@code tags}.
  */
 final class CloneDeployments {
   private static final ProductionStatus PRODUCTION = ProductionStatus.of(true, DecidedBy.DEFAULT);
@@ -23,7 +24,7 @@ final class CloneDeployments {
   private CloneDeployments() {}
 
   /**
-   * Returns the tags that count.
+   * Returns a deployment for each release tag.
    *
    * @param foundByRules the deployments that the catalog's rules found
    */
@@ -54,7 +55,8 @@ final class CloneDeployments {
   private static Instant providerTakesOverAt(History history, List<Deployment> live) {
     Instant firstPushAt = history.log().firstPushAt();
     return live.stream()
-        // Editing an old release sends it alone, without the releases that followed it.
+        // Ignore releases from before the first push. Editing an old release sends a webhook for
+        // it, but not for the releases that followed.
         .filter(
             deployment ->
                 !deployment.method().equals("release")
@@ -71,8 +73,8 @@ final class CloneDeployments {
   }
 
   /**
-   * Leaves out v1 beside v1.2.3 on one commit. Such a tag moves with each release, and often has no
-   * time of its own.
+   * Removes alias tags, such as v1 on the same commit as v1.2.3. An alias moves with each release,
+   * and often has no timestamp of its own.
    */
   private static List<Tag> withoutAliases(Collection<Tag> tags) {
     Set<List<String>> aliases = new HashSet<>();

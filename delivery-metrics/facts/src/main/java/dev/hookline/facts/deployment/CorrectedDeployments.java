@@ -8,15 +8,15 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the deployments that the catalog's corrections name, and applies {@code counts} to them. A
- * name that fits no deployment, or several, is not applied. Of two corrections of one deployment,
- * the first is applied.
+ * Matches the catalog's corrections to deployments, and applies their {@code counts} setting. A
+ * correction is ignored unless it matches exactly one deployment. If two corrections match the same
+ * deployment, the first wins.
  */
 public final class CorrectedDeployments {
 
   /** Identifies a deployment of a service. */
   public record Target(Service service, String source, String id) {
-    /** Returns the target that stands for a deployment. */
+    /** Returns the identifier of a service's deployment. */
     public static Target of(Service service, Deployment deployment) {
       return new Target(service, deployment.source(), deployment.id());
     }
@@ -27,7 +27,10 @@ public final class CorrectedDeployments {
 
   private CorrectedDeployments() {}
 
-  /** Changes the services' deployments, so it must run before their {@link Rollouts} are made. */
+  /**
+   * Applies the corrections to the services' deployments in place. Call it before building each
+   * {@link RolloutHistory}.
+   */
   public static CorrectedDeployments apply(List<Correction> corrections, List<Service> services) {
     CorrectedDeployments corrected = new CorrectedDeployments();
     if (!corrections.isEmpty()) {
@@ -39,7 +42,7 @@ public final class CorrectedDeployments {
     return corrected;
   }
 
-  /** Returns the only deployment that a correction names, or null. */
+  /** Returns the deployment that a correction refers to; null if it matches none or several. */
   public @Nullable Target targetOf(Correction correction) {
     return targets.get(correction);
   }
@@ -49,7 +52,7 @@ public final class CorrectedDeployments {
     return byTarget.get(Target.of(service, deployment));
   }
 
-  /** Returns whether a correction says {@code counts: true} of a deployment. */
+  /** Returns whether a correction sets {@code counts: true} for a deployment. */
   boolean isCounted(Service service, Deployment deployment) {
     Correction correction = of(service, deployment);
     return correction != null && Boolean.TRUE.equals(correction.counts());

@@ -14,12 +14,12 @@ import java.util.Map;
 import java.util.function.IntConsumer;
 
 /**
- * Tells which commits the successful deployments of a service contain.
+ * Determines which commits each successful deployment of a service contains.
  *
- * <p>The commit graph answers that, with two exceptions. A deployment of an unknown commit is
- * assumed to deploy the tip that its branch had when the deployment was created. A topic branch of
- * unknown start is assumed to start at the commit that was live, as a hotfix does. So that branch
- * does not ship what waits on the default branch.
+ * <p>This comes from the commit graph, with two assumptions where the graph has no answer. A
+ * deployment of an unknown commit is assumed to deploy the tip that its branch had when the
+ * deployment was created. A deployed topic branch with an unknown starting point is assumed to be a
+ * hotfix on top of the live commit, so it does not ship the changes waiting on the default branch.
  */
 final class DeployedCommits {
   private static final int NONE = -1;
@@ -29,7 +29,8 @@ final class DeployedCommits {
    *
    * @param sha its commit
    * @param guessedSha a commit that it probably contains
-   * @param start the index of the earlier deployment that it is assumed to start at, or NONE
+   * @param start the index of the earlier deployment that it is assumed to build on, or {@code
+   *     NONE}
    */
   private record Content(String sha, String guessedSha, int start) {}
 
@@ -39,7 +40,9 @@ final class DeployedCommits {
   private final List<Content> contents = new ArrayList<>();
   private final Map<String, Integer> currentByEnvironment = new HashMap<>();
 
-  /** A commit has the same content each time, even if that content is only a guess. */
+  /**
+   * The content of each deployed commit. Redeploying a commit reuses it, even if it was guessed.
+   */
   private final Map<String, Content> bySha = new HashMap<>();
 
   private boolean shipsOtherBranches;
@@ -51,8 +54,9 @@ final class DeployedCommits {
   }
 
   /**
-   * Adds later successful production deployments, oldest first. Returns false, and adds nothing, if
-   * they change how the earlier deployments are judged.
+   * Appends successful production deployments, oldest first. Returns false and appends nothing if
+   * they invalidate the assumptions made for earlier deployments, in which case the caller must
+   * start from scratch.
    */
   boolean append(List<Deployment> later) {
     boolean hasOtherBranches = shipsOtherBranches || later.stream().anyMatch(this::isOfOtherBranch);
@@ -83,8 +87,8 @@ final class DeployedCommits {
   }
 
   /**
-   * Visits the commits of a deployment that are not seen yet. It leaves out an assumed start, so
-   * call it for the earlier deployments first.
+   * Visits the commits of a deployment that are not in {@code seen}. It skips the earlier
+   * deployment that this one is assumed to build on, so call it for the deployments in order.
    *
    * @see dev.hookline.facts.graph.CommitGraph#visitNew
    */
@@ -96,10 +100,11 @@ final class DeployedCommits {
   }
 
   /**
-   * Visits the commits that the current deployment of an environment contains.
+   * Visits the commits that are live, meaning that the latest deployment to some environment
+   * contains them.
    *
-   * @param certain gets those that one environment runs without a guess
-   * @param all gets all of them
+   * @param certain receives the commits that are live without relying on a guess
+   * @param all receives all live commits
    */
   void visitLive(IntConsumer certain, IntConsumer all) {
     BitSet seenCertainly = new BitSet();
@@ -135,9 +140,10 @@ final class DeployedCommits {
   }
 
   /**
-   * Some teams tag a release on its pull request's branch. Such a branch is no hotfix, and starts
-   * at its base. There are two signs of it: the base is a branch for maintenance, or the service
-   * deploys nothing but topic branches.
+   * Returns whether a deployed topic branch may be a hotfix on top of the live commit. Some teams
+   * instead tag ordinary releases on a pull request's branch, which starts at its base. That is
+   * assumed if the base is a maintenance branch or the service deploys only topic branches, unless
+   * the branch is named like a hotfix or its base commit is unknown.
    */
   private boolean mayBeHotfix(UnknownStart start) {
     return start.isHotfix()
@@ -145,16 +151,20 @@ final class DeployedCommits {
         || (start.isForMainLine() && !shipsOnlyTopics);
   }
 
-  /** Returns the index of the last deployment until a time, among those that were added so far. */
+  /**
+   * Returns the index of the last deployment added so far that succeeded at or before the given
+   * time, or {@code NONE}.
+   */
   private int liveAt(Instant time) {
     return Timeline.countUntil(deployments, Deployment::liveAt, time) - 1;
   }
 
   /**
-   * Guesses the commit of a deployment: the tip of its branch, or else of the default branch, when
-   * the deployment was created. If the service also ships other branches, the commit may be a
-   * hotfix that lacks most of the default branch. Then the default branch is only guessed if a push
-   * to it may be missing.
+   * Guesses a deployment's commit as the tip of its branch, or else of the default branch, when the
+   * deployment was created. Returns an empty string if there is no good guess.
+   *
+   * <p>If the service also deploys other branches, the commit may be a hotfix that lacks most of
+   * the default branch. The default branch is then used only if a push to it may be missing.
    */
   private String guessCommit(Deployment deployment) {
     String branch = deployment.code().ref();

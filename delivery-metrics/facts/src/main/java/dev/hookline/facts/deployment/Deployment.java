@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 
 /**
- * An attempt to deploy a commit, found by any rule.
+ * An attempt to deploy a commit, in a common form for all the ways of detecting deployments.
  *
  * @param method deployment_status, workflow, release, tag, merge, api or flux
  * @param environment may be empty
@@ -36,12 +36,13 @@ public record Deployment(
           .thenComparing(Deployment::environment);
 
   /**
-   * What was deployed. Each text may be empty.
+   * What was deployed. Each string may be empty.
    *
    * @param ref the branch or tag that was requested
-   * @param hashes possible commits of another repository, for GitOps
+   * @param hashes hashes from the deployment's payload, which with GitOps may be commits of the
+   *     code repository
    * @param isGuess whether a rollback workflow is only assumed to have restored this commit
-   * @param isRepositoryGuessed whether only the reported commit tells the repository
+   * @param isRepositoryGuessed whether the repository was inferred from the reported commit hash
    */
   public record Code(
       String sha,
@@ -97,12 +98,16 @@ public record Deployment(
     return production.isProduction();
   }
 
-  /** Returns when it succeeded first; {@link Instant#MAX} if it did not. */
+  /**
+   * Returns the time of the first success; {@link Instant#MAX} if the deployment never succeeded.
+   */
   public Instant liveAt() {
     return progress.successes().isEmpty() ? Instant.MAX : progress.successes().get(0);
   }
 
-  /** Returns whether it succeeded in production. */
+  /**
+   * Returns whether this deployment ever succeeded in production, even if it was replaced since.
+   */
   public boolean isLive() {
     return isProduction() && !progress.successes().isEmpty();
   }

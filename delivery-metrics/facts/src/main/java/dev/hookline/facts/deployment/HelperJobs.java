@@ -11,10 +11,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A job that only prepares or checks a deployment is no deployment.
+ * Detects CI jobs that only prepare or check a deployment, and so must not count as deployments.
  *
- * <p>GitHub makes a deployment for each job that names an environment, also if the job only reads
- * its secrets. A passed build would then count, although the job that deploys failed or never ran.
+ * <p>GitHub creates a deployment for every job that names an environment, even if the job only
+ * reads the environment's secrets. Without this check, a successful build would count although the
+ * job that really deploys failed or never ran.
  */
 final class HelperJobs {
   private record WorkflowTarget(String workflow, String sha, String environment) {
@@ -27,7 +28,7 @@ final class HelperJobs {
   private final Map<String, Patterns.Decision> decisionsByJob = new HashMap<>();
   private final Index<WorkflowTarget, DeploymentStatus> ofDeployingJobs;
 
-  /** Takes all statuses of a repository. */
+  /** Creates a detector from all deployment statuses of a repository. */
   HelperJobs(Patterns deployingJobs, Relation<DeploymentStatus> statuses) {
     this.deployingJobs = deployingJobs;
     this.ofDeployingJobs =
@@ -37,7 +38,9 @@ final class HelperJobs {
   }
 
   /**
-   * A job that no pattern matches is a helper if another job of its workflow deploys the commit.
+   * Returns whether a status comes from a helper job. The {@code deploying_jobs} patterns decide. A
+   * job that matches none is a helper if a matching job of the same workflow deploys the same
+   * commit to the same environment.
    */
   boolean isByHelper(DeploymentStatus status) {
     if (status.job().isEmpty()) {
@@ -49,7 +52,10 @@ final class HelperJobs {
         : !decision.matches();
   }
 
-  /** GitHub calls a job of a reusable workflow "caller / job". Only the last name is the job's. */
+  /**
+   * Matches a job's name against the patterns. GitHub names a job in a reusable workflow "caller /
+   * job", so only the last part is used.
+   */
   private Patterns.Decision decide(String job) {
     return decisionsByJob.computeIfAbsent(
         job, unused -> deployingJobs.decide(List.of(job.replaceFirst("^.* / ", ""))));

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Whether a deployment is a production deployment.
  *
- * @param decidedBy who decided what its environment is
+ * @param decidedBy what classified the deployment's environment
  * @param whyNot why the deployment is not production, as in {@code v_deployments.why_not}; null for
  *     production
  */
@@ -24,7 +24,10 @@ public record ProductionStatus(DecidedBy decidedBy, @Nullable String whyNot) {
     return whyNot == null;
   }
 
-  /** Excludes a deployment although its environment is production. An earlier reason stays. */
+  /**
+   * Returns a non-production status with the given reason if {@code isExcluded} is true. A status
+   * that is already non-production keeps its original reason.
+   */
   ProductionStatus unless(boolean isExcluded, String reason) {
     return isExcluded && isProduction() ? new ProductionStatus(decidedBy, reason) : this;
   }

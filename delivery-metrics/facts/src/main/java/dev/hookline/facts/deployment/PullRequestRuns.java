@@ -8,10 +8,11 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * A deployment by a pull request's CI run is production only if the run starts after the merge.
+ * Detects deployments made by a pull request's CI run before the merge, which do not count as
+ * production.
  *
- * <p>A job that plans a change of infrastructure names the environment production to read its
- * secrets. The provider then reports a deployment of the branch, although nothing went live.
+ * <p>For example, a job that runs {@code terraform plan} names the production environment to read
+ * its secrets. The provider then reports a deployment of the branch, although nothing went live.
  */
 final class PullRequestRuns {
   private final History history;
@@ -20,7 +21,10 @@ final class PullRequestRuns {
     this.history = history;
   }
 
-  /** Returns whether a pull request's run made a deployment, and no merge is known before it. */
+  /**
+   * Returns whether a deployment was made by a pull request's CI run that started before any known
+   * merge of the commit.
+   */
   boolean startedBeforeMerge(String sha, List<DeploymentStatus> statuses) {
     for (DeploymentStatus status : statuses) {
       Instant runAt = status.pullRequestRunAt();
@@ -33,7 +37,8 @@ final class PullRequestRuns {
 
   private boolean wasMerged(String sha, Instant at) {
     List<PullRequestHistory> requests = history.requests().withCommit(sha);
-    // The head of a promotion is the merge commit of an earlier pull request.
+    // An open pull request takes precedence, because a promotion's head is also the merge commit of
+    // an earlier pull request.
     if (requests.stream().anyMatch(request -> isOpen(request, at))) {
       return false;
     }

@@ -17,11 +17,11 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds a repository by any name that it has had. Names ignore case. A repository is known by its
- * {@link ServiceDirectory#key}.
+ * Looks up repositories by their current or former names, ignoring case. Repositories are
+ * identified by their {@link ServiceDirectory#key}.
  *
- * <p>A name can pass to another repository. It then means the repository that has it now, or else
- * the repository that had it last.
+ * <p>If several repositories have used a name, it resolves to the repository that has it now, or
+ * else to the one that had it last.
  */
 public final class RepositoryNames {
   private static final String ANY = "";
@@ -56,7 +56,8 @@ public final class RepositoryNames {
         .filter(repository -> !repository.name().isEmpty())
         .sorted(Comparator.comparing(this::isNewest))
         .forEach(repository -> keyByName.put(lower(repository.name()), keyOf(repository)));
-    // Of clones that share a name and have no provider, the lowest id stands for all.
+    // If several clones share a name and no provider has reported that repository, they all count
+    // as the clone with the lowest id.
     all().values().stream()
         .filter(repository -> isClone(repository) && !repository.name().isEmpty())
         .sorted(Comparator.comparingLong(Repository::repoId))
@@ -101,12 +102,18 @@ public final class RepositoryNames {
     return hasProjects.getOrDefault(ANY, false);
   }
 
-  /** Returns the Jira projects with a name: each project's own spelling, by its id. */
+  /**
+   * Returns the Jira projects with the given name, ignoring case, as a map from project id to the
+   * exact spelling.
+   */
   public Map<Long, String> projectsCalled(String name) {
     return projectsByName.getOrDefault(lower(name), Map.of());
   }
 
-  /** Returns whether an object has its repository's newest name, and that name means no other. */
+  /**
+   * Returns whether an object carries its repository's current name, and that name does not resolve
+   * to a different repository.
+   */
   public boolean isCurrent(Repository repository) {
     Repository newest = withKey(keyOf(repository));
     String owner = withName(repository.name());
@@ -115,7 +122,7 @@ public final class RepositoryNames {
         && (owner.equals(keyOf(repository)) || owner.equals(UNKNOWN));
   }
 
-  /** Returns the indexes from which all answers come. */
+  /** Returns the indexes behind all lookups, so that two versions can be compared. */
   public List<NameIndex<?>> indexes() {
     return List.of(
         newestByKey,
@@ -127,17 +134,23 @@ public final class RepositoryNames {
         hasProjects);
   }
 
-  /** Returns the key under which a repository counts. A clone gets the key of its original. */
+  /**
+   * Returns the key of the repository that an imported clone belongs to. Any other key is returned
+   * unchanged.
+   */
   public String originalOf(String key) {
     return originalByClone.getOrDefault(key, key);
   }
 
-  /** Returns the repository with this full name, or {@link ServiceDirectory#UNKNOWN}. */
+  /** Returns the key of the repository with this full name, or {@link ServiceDirectory#UNKNOWN}. */
   public String withName(String fullName) {
     return keyByName.getOrDefault(lower(fullName), UNKNOWN);
   }
 
-  /** Returns the repositories that a name fits. Without its owner, a name can fit several. */
+  /**
+   * Returns the keys of the repositories that match a full or short name. A short name, such as
+   * shop for acme/shop, can match several.
+   */
   public Set<String> fitting(String name) {
     String key = withName(name);
     if (!key.equals(UNKNOWN)) {
@@ -147,7 +160,10 @@ public final class RepositoryNames {
     return Collections.unmodifiableSet(keysByShortName.getOrDefault(lower(name), former));
   }
 
-  /** Returns today's name for a repository's full name, or the same name if it is unknown. */
+  /**
+   * Returns the current name of the repository that has or had this full name. An unknown name is
+   * returned unchanged.
+   */
   public String currentName(String fullName) {
     Repository repository = newestByKey.get(withName(fullName));
     return repository == null ? fullName : repository.name();

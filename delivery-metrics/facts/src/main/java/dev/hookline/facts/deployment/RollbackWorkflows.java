@@ -14,10 +14,12 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * A rollback workflow is assumed to restore the commit that was live before the current commit.
+ * Corrects the commit of deployments made by rollback workflows, by assuming that they restore the
+ * previously live commit.
  *
- * <p>Such a workflow starts on the default branch, and takes its target as an input. GitHub reports
- * the tip of the branch as deployed. The rollback would ship waiting changes, and fail nothing.
+ * <p>Such a workflow runs on the default branch and takes its target as an input, so GitHub reports
+ * the branch's tip as deployed. Taken literally, the rollback would appear to ship the waiting
+ * changes, and would not mark any rollout as failed.
  */
 final class RollbackWorkflows {
   private final Patterns workflows;
@@ -35,14 +37,17 @@ final class RollbackWorkflows {
         .forEach(status -> rollbackEntityIds.add("deployment:" + status.deploymentId()));
   }
 
-  /** Notes a deployment that a rule found. */
+  /** Remembers a deployment as a rollback if the rule that found it names a rollback workflow. */
   void add(Catalog.Rule rule, Deployment deployment) {
     if (rule.by() == Catalog.By.WORKFLOW && rollsBack(rule.name())) {
       rollbackEntityIds.add(deployment.entityId());
     }
   }
 
-  /** Gives each rollback the commit that it restored. The deployments must be in order. */
+  /**
+   * Replaces the commit of each rollback with the commit that it restored. The list must be sorted
+   * by {@link Deployment#ORDER}, and is modified in place.
+   */
   void restoreCommits(List<Deployment> deployments) {
     if (rollbackEntityIds.isEmpty()) {
       return;
@@ -88,7 +93,10 @@ final class RollbackWorkflows {
       isRolledBack = false;
     }
 
-    /** Returns the restored commit. Further jobs and runs of a rollback restore the same commit. */
+    /**
+     * Applies a rollback and returns the restored commit. Consecutive rollbacks restore the same
+     * commit, because they are assumed to be further jobs or runs of one rollback.
+     */
     String rollBack(String reportedSha, CommitGraph graph) {
       if (commits.isEmpty() || isOlder(reportedSha, graph)) {
         isGuess = commits.isEmpty();
@@ -103,7 +111,10 @@ final class RollbackWorkflows {
       return current();
     }
 
-    /** A run that starts on the tag of an older release reports the right commit. */
+    /**
+     * Returns whether the reported commit is older than the live commit. The report can then be
+     * trusted, as when the run was started on the tag of an older release.
+     */
     private boolean isOlder(String sha, CommitGraph graph) {
       return !sha.equals(current()) && (known.contains(sha) || graph.contains(current(), sha));
     }

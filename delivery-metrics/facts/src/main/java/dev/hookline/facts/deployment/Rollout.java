@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** One commit of a service going live, in one or several environments. It counts once. */
+/**
+ * One commit of a service going live in one or more production environments. The metrics count a
+ * rollout once, however many deployments it has.
+ */
 public final class Rollout {
   private final Deployment first;
   private final List<String> environments = new ArrayList<>(1);
@@ -22,37 +25,43 @@ public final class Rollout {
     this.first = first;
   }
 
-  /** Returns its first success. */
+  /** Returns the first successful deployment of this rollout. */
   public Deployment first() {
     return first;
   }
 
-  /** Returns the time of its first success. */
+  /** Returns when the first deployment of this rollout succeeded. */
   public Instant at() {
     return first.liveAt();
   }
 
-  /** Returns the changes that it brought to its service, without promotions and backports. */
+  /** Returns the changes that this rollout shipped first, excluding promotions and backports. */
   public List<Change> changes() {
     return changes;
   }
 
-  /** Returns {@link #changes}, and the promotions, backports and mere reverts that it brought. */
+  /**
+   * Returns {@link #changes} plus the shipped changes that do not count: promotions, backports, and
+   * direct commits that revert a pull request.
+   */
   public List<Change> linked() {
     return linked;
   }
 
-  /** Returns whether it brought back an older commit. */
+  /** Returns whether this rollout restored an older commit. */
   public boolean isRollback() {
     return isRollback;
   }
 
-  /** Returns when a rollback replaced it first; {@link Instant#MAX} if none did. */
+  /** Returns when a rollback first replaced this rollout; {@link Instant#MAX} if none did. */
   public Instant rolledBackAt() {
     return rolledBackAt;
   }
 
-  /** Returns its first failure status after a success; {@link Instant#MAX} if there is none. */
+  /**
+   * Returns when a deployment of this rollout first reported a failure after it had succeeded;
+   * {@link Instant#MAX} if none did.
+   */
   public Instant failedAt() {
     return failedAt;
   }
@@ -66,7 +75,8 @@ public final class Rollout {
       environments.add(deployment.environmentKey());
     }
     for (Instant failure : deployment.progress().failures()) {
-      // Within one second, only the last state tells the order.
+      // If the success and the failure have the same timestamp, the final state shows which came
+      // last.
       if (failure.isAfter(deployment.liveAt())
           || (failure.equals(deployment.liveAt())
               && !deployment.progress().state().equals("success"))) {
@@ -75,7 +85,9 @@ public final class Rollout {
     }
   }
 
-  /** Replaces the lists of changes, so that a caller can keep an earlier list. */
+  /**
+   * Adds shipped changes. It creates new lists, so lists that were returned earlier stay unchanged.
+   */
   void addChanges(List<Change> more, Predicate<Change> counts) {
     if (!more.isEmpty()) {
       linked = List.copyOf(Stream.concat(linked.stream(), more.stream()).toList());

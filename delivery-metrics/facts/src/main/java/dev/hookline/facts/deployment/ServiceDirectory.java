@@ -17,16 +17,21 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /**
- * Finds the services that a name fits, the repository of a service, and the scope of a repository.
- * Names ignore case. A repository is known by its {@link #key}.
+ * Resolves names to services, services to repositories, and repositories to scopes. Names are
+ * compared ignoring case, and repositories are identified by their {@link #key}.
  */
 public final class ServiceDirectory {
-  /** The key of the unknown repository, and its scope. */
+  /**
+   * The placeholder key for an unknown repository, which is also the name of that placeholder's
+   * scope.
+   */
   public static final String UNKNOWN = "";
 
   /**
-   * If a report names no repository, the fact store lists there the repositories that have its
-   * commit: each key after this text, which no name has.
+   * The prefix of each candidate repository key in a report's {@code repository} field. If a report
+   * names no repository, the fact store fills the field with the keys of the repositories that
+   * contain the reported commit, each preceded by this string. No repository name contains this
+   * string.
    */
   public static final String HOLDER = " in ";
 
@@ -34,7 +39,10 @@ public final class ServiceDirectory {
   private final Catalog catalog;
   private final RepositoryNames names;
 
-  /** A cache that depends only on the catalog. Later versions of the directory share it. */
+  /**
+   * Caches the catalog services that match a name. It depends only on the catalog, so later
+   * versions of the directory share it.
+   */
   private final Map<String, List<String>> catalogServicesByName;
 
   private final NameIndex<String> keyByCatalogService = new NameIndex<>("catalog service");
@@ -46,7 +54,10 @@ public final class ServiceDirectory {
   private final NameIndex<List<Catalog.Service>> servicesByManifests = new NameIndex<>("deploys");
   private final NameIndex<List<Catalog.Rule>> rulesByName = new NameIndex<>("rules");
 
-  /** Each tied repository points to a repository of its scope with a lower key (union-find). */
+  /**
+   * The union-find forest that groups repositories into scopes. A repository points to another
+   * repository of the same scope with a lower key.
+   */
   private final NameIndex<String> parents = new NameIndex<>("parent");
 
   /**
@@ -135,12 +146,18 @@ public final class ServiceDirectory {
     return names;
   }
 
-  /** Returns the catalog with the current names of its repositories. Notes no lookup. */
+  /**
+   * Returns the catalog, with renamed repositories under their current names. This call is not
+   * recorded as a lookup.
+   */
   public Catalog catalog() {
     return catalog;
   }
 
-  /** Returns the indexes from which all answers come, beside those of {@link #repositoryNames}. */
+  /**
+   * Returns the indexes behind all lookups except those of {@link #repositoryNames}, so that two
+   * versions can be compared.
+   */
   public List<NameIndex<?>> indexes() {
     return List.of(
         keyByCatalogService,
@@ -154,7 +171,10 @@ public final class ServiceDirectory {
         parents);
   }
 
-  /** Returns {@link Catalog#rulesFor} the current name of a repository. */
+  /**
+   * Returns the deployment rules for a repository's current name. It works like {@link
+   * Catalog#rulesFor}, but records the lookup.
+   */
   public List<Catalog.Rule> rulesFor(String repository) {
     List<Catalog.Rule> rules = rulesByName.get(lower(repository));
     return rules != null ? rules : rulesByName.getOrDefault("", List.of(Catalog.Rule.DEFAULT));
@@ -170,7 +190,10 @@ public final class ServiceDirectory {
     return servicesByManifests.getOrDefault(key, List.of());
   }
 
-  /** Returns the repository of the catalog's service, or else the repository with this name. */
+  /**
+   * Returns the repository key of the catalog service with this name, or else the key of the
+   * repository with this name, or {@link #UNKNOWN}.
+   */
   public String repositoryOfService(String service) {
     String key = keyByCatalogService.getOrDefault(lower(service), UNKNOWN);
     return key.equals(UNKNOWN) ? names.withName(service) : key;
@@ -182,7 +205,10 @@ public final class ServiceDirectory {
     return repository == null ? "" : repository.name();
   }
 
-  /** Returns the scope of a repository: the lowest key among all repositories tied to it. */
+  /**
+   * Returns the name of a repository's scope, which is the lowest key among the repositories that
+   * are computed together with it.
+   */
   public String scopeOf(String key) {
     String root = names.originalOf(key);
     for (String parent = root; parent != null; parent = parents.get(root)) {
@@ -201,8 +227,8 @@ public final class ServiceDirectory {
   }
 
   /**
-   * Returns the services that a name from another tool fits: the catalog's services with this name
-   * or alias, or else the reported service with this name.
+   * Resolves a service name from another tool, such as PagerDuty. Returns the catalog services with
+   * this name or alias, or else the service that deployment reports call by this name.
    */
   public List<String> servicesCalled(String name) {
     List<String> listed = catalogServicesCalled(name);
@@ -213,7 +239,8 @@ public final class ServiceDirectory {
   }
 
   /**
-   * Returns the catalog's only service that a report fits, or else the report's own name for it.
+   * Returns the service of a report: the catalog's name if exactly one catalog service matches, and
+   * otherwise the name given in the report.
    */
   public String serviceOf(DeploymentReport report) {
     List<String> listed = catalogServicesCalled(report.service());
@@ -231,8 +258,10 @@ public final class ServiceDirectory {
   }
 
   /**
-   * Returns the repository that names give a report, or else the only one with its commit. If the
-   * commit tells none, the service's other reports do, so that a service keeps one history.
+   * Returns the repository key for a report. It is resolved by name if possible, or else is the
+   * only repository that contains the reported commit. If the commit does not decide either, the
+   * repository inferred for the service's other reports is used, so that the service keeps a single
+   * history.
    */
   String repositoryOf(DeploymentReport report) {
     List<String> holders = holdersOf(report);
@@ -253,14 +282,16 @@ public final class ServiceDirectory {
         .toList();
   }
 
-  /** Returns whether only commits tell the repository of a report. */
+  /**
+   * Returns whether a report's repository was inferred from commit hashes rather than from names.
+   */
   boolean isRepositoryGuessed(DeploymentReport report) {
     return !repositoryOf(report).equals(repositoryByName(report, UNKNOWN));
   }
 
   /**
-   * Returns the repository that a report names, or else the repository of its service. A report may
-   * name an unknown repository, or the repository with the service's manifests.
+   * Returns the repository that a report names. If that repository is unknown or holds the
+   * service's manifests, returns the service's own repository, or else {@code fallback}.
    */
   private String repositoryByName(DeploymentReport report, String fallback) {
     String service = lower(serviceOf(report));
@@ -275,8 +306,8 @@ public final class ServiceDirectory {
   }
 
   /**
-   * Returns the only repository with a service's name, or else the only repository that its reports
-   * name.
+   * Returns the only repository that is named like the service, or else the only repository that
+   * the service's reports name, or {@link #UNKNOWN}.
    */
   private String usualRepository(String service) {
     Set<String> namesakes = names.fitting(service);

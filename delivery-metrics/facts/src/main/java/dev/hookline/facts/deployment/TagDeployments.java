@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** The rules {@code by: tag} and {@code by: release}. A pre-release is not production. */
+/**
+ * Implements the {@code by: tag} and {@code by: release} rules. Pre-releases are marked as not
+ * production, unless a pattern asks for them.
+ */
 final class TagDeployments {
   private static final String PRE_RELEASE = "pre-release";
 
@@ -44,7 +47,10 @@ final class TagDeployments {
         .map(this::deployment);
   }
 
-  /** Returns the tags by name. The provider knows when a tag was pushed, so its tag wins. */
+  /**
+   * Returns the current tags by name. A tag from the provider overrides the same tag from a clone,
+   * because only the provider knows when it was pushed.
+   */
   static Map<String, Tag> newestTags(History history) {
     Map<String, Tag> tags = new HashMap<>(history.git().tags());
     history
@@ -77,7 +83,10 @@ final class TagDeployments {
         "release:" + release.id());
   }
 
-  /** GitHub's release names only its tag, and the branch or commit that the tag was made from. */
+  /**
+   * Returns the commit of a release; empty if it is unknown. A GitHub release names only its tag
+   * and the branch or commit that the tag was created from, so the commit has to be looked up.
+   */
   private String commitOf(Release release) {
     if (!release.sha().isEmpty()) {
       return release.sha();

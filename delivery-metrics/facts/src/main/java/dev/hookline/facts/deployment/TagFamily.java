@@ -20,20 +20,29 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The release tags of a repository that have the same name before their version. So tokio-1.53.1,
- * tokio-util-0.7.1 and v0.1.0 are in three families, but v1.2 and 1.3 are in one family.
- * Pre-releases and counters such as build-7 are in no family.
+ * A group of release tags that have the same name before the version number. For example,
+ * tokio-1.53.1, tokio-util-0.7.1 and v0.1.0 are in three different families, whereas v1.2 and 1.3
+ * are in the same family. Pre-releases and counters such as build-7 belong to no family.
  */
 public final class TagFamily {
   private record Member(String name, VersionTag version, Instant at) {}
 
-  /** The releases of this period before the newest release decide the main family. */
+  /**
+   * The period before the newest release in which releases count as recent. The main family is
+   * chosen by its recent releases.
+   */
   private static final Duration RECENT = Duration.ofDays(365);
 
-  /** The period is longer if it has fewer releases, so that one stray tag decides nothing. */
+  /**
+   * The minimum number of recent releases. The period is extended to include this many, so that a
+   * single stray tag cannot decide the main family.
+   */
   private static final int MIN_RECENT_RELEASES = 3;
 
-  /** A package's scope often differs from the repository's owner, as it does in a fork. */
+  /**
+   * Matches the scope of an npm package name. The scope is ignored when comparing names, because it
+   * often differs from the repository's owner, as in a fork.
+   */
   private static final Pattern NPM_SCOPE = Pattern.compile("^@[^/]+/");
 
   private final String product;
@@ -73,7 +82,7 @@ public final class TagFamily {
     Comparator<TagFamily> likelihood =
         Comparator.comparing((TagFamily family) -> family.countSince(recent) > 0)
             .thenComparing(family -> family.isOwnOf(repository) && family.countSince(lastYear) > 0)
-            // Some projects put the word first, as in rc-8_17_0-1.
+            // Some projects put the pre-release word first, as in rc-8_17_0-1.
             .thenComparing(family -> !PRE_RELEASE_WORDS.contains(family.product))
             .thenComparing(
                 family -> family.countSince(lastYear) > 0 && stems.contains(family.product))
@@ -89,7 +98,10 @@ public final class TagFamily {
         .toList();
   }
 
-  /** Returns a name such as {@code tokio-*}. As a pattern, it may match other families too. */
+  /**
+   * Returns the family's display name, such as {@code tokio-*}. Used as a pattern, it may also
+   * match other families; see {@link #patterns}.
+   */
   public String name() {
     return globs(members).get(0);
   }
@@ -151,8 +163,9 @@ public final class TagFamily {
   }
 
   /**
-   * Returns the names that other families extend, such as tokio for tokio-util. Most recent
-   * releases must have the name, or else a plugin and plugin-old would outrank the product.
+   * Returns the product names that other families extend, such as tokio for tokio-util. A name
+   * qualifies only if most of the recent releases start with it, because otherwise a pair such as
+   * plugin and plugin-old would outrank the main product.
    */
   private static Set<String> stemsOf(List<Member> releases, Instant since) {
     List<String> recent =

@@ -8,15 +8,18 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The tags that a rule counts. A pre-release counts only if a pattern has its pre-release word,
- * such as rc: {@code v*} does not count v1.0.0-rc.1, but {@code v*-rc*} does.
+ * Decides which tags a deployment rule counts. A pre-release counts only if a matching pattern
+ * contains its pre-release word: {@code v*} does not count v1.0.0-rc.1, but {@code v*-rc*} does.
  *
  * @param pattern the rule's patterns; if empty, all tags
- * @param services the repository's services, whose {@code tags} can have the word too
+ * @param services the repository's services, whose {@code tags} patterns can also opt in to
+ *     pre-releases
  */
 public record TagPatterns(Patterns pattern, List<Catalog.Service> services) {
 
-  /** Returns whether the rule applies to a tag, which may be a pre-release. */
+  /**
+   * Returns whether a tag matches the rule's patterns, regardless of whether it is a pre-release.
+   */
   public boolean matches(String tag) {
     return pattern.isEmpty() || pattern.matches(tag);
   }
@@ -26,7 +29,10 @@ public record TagPatterns(Patterns pattern, List<Catalog.Service> services) {
     return preRelease(tag).isPresent() && !asksForPreRelease(tag);
   }
 
-  /** Returns whether a tag is a pre-release, and a pattern that matches it has its word. */
+  /**
+   * Returns whether a tag is a pre-release whose marker word, such as rc, occurs in a pattern that
+   * matches the tag.
+   */
   boolean asksForPreRelease(String tag) {
     return preRelease(tag)
         .filter(version -> globsThatInclude(tag).anyMatch(version::hasPreReleaseWordIn))

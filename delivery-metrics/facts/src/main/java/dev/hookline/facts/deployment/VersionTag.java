@@ -13,7 +13,8 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /**
- * A tag with a version, in three parts: {@code cart-v}, {@code 1.2.0} and {@code -rc.1}.
+ * A tag name split around its version number. For example, cart-v1.2.0-rc.1 consists of {@code
+ * cart-v}, {@code 1.2.0} and {@code -rc.1}.
  *
  * @param prefix the text before the version, in lower case
  * @param version numbers, separated by dots, underscores or dashes
@@ -28,12 +29,18 @@ public record VersionTag(String prefix, String version, String suffix) {
           .thenComparing(tag -> words(tag.suffix).toString())
           .thenComparing(tag -> numbers(tag.suffix), Arrays::compare);
 
-  /** As in go1.21 and curl-8_5_0. The 3 of web3-1.0 belongs to the name. */
+  /**
+   * Matches a version with several numbers, as in go1.21 and curl-8_5_0. In web3-1.0, the 3 is part
+   * of the name.
+   */
   private static final Pattern SEVERAL_NUMBERS =
       Pattern.compile(
           "\\d+(?:\\.\\d+)+|(?<![a-uw-z\\d])\\d+([_-])\\d+(?:\\1\\d+)*(?![.\\d]*\\.\\d)");
 
-  /** As in v2rc1 and live-7, but not in a commit hash. */
+  /**
+   * Matches a version with a single number, as in v2rc1 and live-7, but not digits in a commit
+   * hash.
+   */
   private static final Pattern ONE_NUMBER =
       Pattern.compile("(?<=v)(?<![a-z]v)\\d+|(?<![a-z\\d])\\d+(?![a-z\\d])");
 
@@ -66,14 +73,16 @@ public record VersionTag(String prefix, String version, String suffix) {
 
   /** Returns whether a pattern has the word that makes this tag a pre-release. */
   boolean hasPreReleaseWordIn(Glob glob) {
-    // In next-*, the word is the name of a package.
+    // Skip the tag's prefix: in next-*, "next" is a package name and not a pre-release word.
     String pattern = glob.text().toLowerCase(Locale.ROOT);
     int prefixLength = Arrays.mismatch(pattern.toCharArray(), prefix.toCharArray());
     return words(pattern.substring(Math.max(0, prefixLength))).stream()
         .anyMatch(preReleaseWords()::contains);
   }
 
-  /** Returns what its family is named after: cart for cart-v1.2, and nothing for v1.2. */
+  /**
+   * Returns the product name before the version: cart for cart-v1.2, and an empty string for v1.2.
+   */
   String product() {
     int end = prefix.length();
     if (prefix.endsWith("v") && (end == 1 || !Character.isLetter(prefix.charAt(end - 2)))) {
@@ -85,12 +94,15 @@ public record VersionTag(String prefix, String version, String suffix) {
     return prefix.substring(0, end);
   }
 
-  /** Returns whether it only counts something, as build-7 does. But v7 is a version. */
+  /**
+   * Returns whether the tag has a plain counter instead of a version, such as build-7. With a v, as
+   * in v7, a single number is a version.
+   */
   public boolean isCounter() {
     return NUMBER.matcher(version).matches() && !prefix.endsWith("v");
   }
 
-  /** Returns whether at most build metadata such as +b7 follows the version. */
+  /** Returns whether the tag has no suffix other than build metadata such as +b7. */
   boolean isPlain() {
     return suffix.isEmpty() || suffix.startsWith("+");
   }

@@ -18,11 +18,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The rule {@code by: workflow}: each successful attempt of a run is a deployment. If no attempt
- * succeeded, the last attempt stands for the run. A run for a pull request is no deployment.
+ * Implements the {@code by: workflow} rule, under which each successful attempt of a workflow run
+ * is a deployment. A run without a successful attempt yields one deployment, for its last attempt.
+ * Runs for pull requests are ignored.
  *
- * <p>The jobs of a child pipeline count for its parent. A child deploys by itself only if the rule
- * names the child and none of its ancestors.
+ * <p>The jobs of a GitLab child pipeline count as jobs of its parent. A child pipeline is a
+ * deployment of its own only if the rule names the child but none of its ancestors.
  */
 final class WorkflowDeployments {
   private record AttemptId(long runId, long number) {}

@@ -1,4 +1,7 @@
-/** What is a deployment, which service and rollout it belongs to, and which changes it delivers. */
+/**
+ * Finds deployments, assigns them to services, groups them into rollouts, and links them to the
+ * changes that they deliver.
+ */
 @NullMarked
 package dev.hookline.facts.deployment;
 

@@ -22,15 +22,22 @@ import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The alerts of one service that overlap in time. The first alert gives the incident its id. An
- * alert that does not count stays alone, so that its row can say why.
+ * An incident formed from the alerts of one service that overlap in time. It has the id of its
+ * first alert. An ignored or non-production alert is not grouped with other alerts, so that its row
+ * can show why it does not count.
  */
 public final class AlertIncident {
 
-  /** How long an alert without a resolve lasts at most. A silenced alert never gets a resolve. */
+  /**
+   * The maximum assumed duration of an alert that has no resolved notification. A silenced alert
+   * never gets one.
+   */
   private static final Duration UNRESOLVED_DURATION = Duration.ofHours(24);
 
-  /** How much later another replica of Prometheus may see the start of the same alert. */
+  /**
+   * The maximum difference between the start times that two Prometheus replicas report for the same
+   * alert.
+   */
   private static final Duration MAX_REPLICA_LAG = Duration.ofMinutes(5);
 
   private final String service;
@@ -47,10 +54,11 @@ public final class AlertIncident {
   }
 
   /**
-   * Groups the alerts whose severity counts. The result does not depend on their order.
+   * Groups alerts into incidents, skipping those whose severity does not count. The result does not
+   * depend on the order of the alerts.
    *
-   * @param nextRollout gives the time of the suspects' first rollout after a time, or {@link
-   *     Instant#MAX}. That rollout ends an alert without a resolve.
+   * @param nextRollout returns when the given services next rolled out after the given time, or
+   *     {@link Instant#MAX}. An unresolved alert is assumed to end with that rollout.
    */
   public static List<AlertIncident> group(
       Collection<ServiceAlert> alerts,
@@ -93,8 +101,8 @@ public final class AlertIncident {
   }
 
   /**
-   * Returns a key that is equal for the aliases of a service, in upper or lower case. Different
-   * names that fit no service have different keys.
+   * Returns a grouping key for a service name. All aliases of a service have the same key, ignoring
+   * case, and each unknown name has a key of its own.
    */
   private static List<?> identify(String name, ServiceDirectory directory) {
     String lowerName = name.toLowerCase(Locale.ROOT);
@@ -107,7 +115,7 @@ public final class AlertIncident {
     return Collections.unmodifiableList(alerts);
   }
 
-  /** Returns the incident, which is resolved only if all its alerts are. */
+  /** Converts this group to an incident candidate, which is resolved only if all its alerts are. */
   public IncidentCandidate candidate() {
     ServiceAlert first = alerts.get(0);
     return new IncidentCandidate(
@@ -123,7 +131,10 @@ public final class AlertIncident {
         whyNot);
   }
 
-  /** An alert that starts with the rollout that ends this incident belongs to that rollout. */
+  /**
+   * Returns whether this incident has ended by the given time. If it is only assumed to end with a
+   * rollout, an alert that starts at that exact moment begins a new incident.
+   */
   private boolean isOverAt(Instant time) {
     return isResolved ? time.isAfter(endsAt) : !time.isBefore(endsAt);
   }
@@ -136,8 +147,8 @@ public final class AlertIncident {
   }
 
   /**
-   * Finds the resolve of an alert. Replicas of Prometheus disagree about an alert's start, so its
-   * resolve can name another start than its firing notification did.
+   * Finds when an alert was resolved. Prometheus replicas disagree about an alert's start, so the
+   * resolved notification can have a different start time than the firing notification.
    */
   private static final class Resolves {
     private final Map<String, NavigableMap<Instant, Instant>> startsByEnd = new HashMap<>();

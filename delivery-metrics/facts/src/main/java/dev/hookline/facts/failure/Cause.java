@@ -6,7 +6,7 @@ import dev.hookline.facts.deployment.Service;
 /**
  * The rollout that is blamed for an incident.
  *
- * @param linkMethod how the rollout was found, as {@code v_incidents.link_method} says it
+ * @param linkMethod how the rollout was found, as shown in {@code v_incidents.link_method}
  */
 record Cause(Service service, Rollout rollout, String linkMethod) {
   static final String BY_CORRECTION = "correction";

@@ -15,12 +15,16 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An incident from any source: an issue, an on-call tool, alerts or the API.
+ * An incident before it is attributed to a rollout, in a common form for all sources: issues,
+ * on-call tools, alerts and the API.
  *
  * @param words its title, labels and components, which {@code incidents.external} may match
- * @param reworkUntil its resolution, or else its assumed end; null if it has neither
- * @param namedDeployment id of the deployment that it blames; may be empty
- * @param whyNot why it fails no deployment, whatever was deployed; null if it may
+ * @param reworkUntil the time until which rollouts count as rework: when the incident was resolved,
+ *     or else its assumed end; null if it has neither
+ * @param namedDeployment the id of the deployment that the incident names as its cause; may be
+ *     empty
+ * @param whyNot why the incident cannot count against any deployment, such as "duplicate"; null if
+ *     it can
  */
 public record IncidentCandidate(
     IncidentFact.Ids ids,
@@ -33,12 +37,16 @@ public record IncidentCandidate(
     String namedDeployment,
     @Nullable String whyNot) {
 
-  /** Returns whether an issue is an incident by the catalog, and is not deleted. */
+  /**
+   * Returns whether an issue matches the catalog's definition of an incident and is not deleted.
+   */
   public static boolean isIncident(Issue issue, Catalog catalog) {
     return !issue.deleted() && catalog.incidents().matches(issue.type(), issue.labels());
   }
 
-  /** Returns the incident that an issue stands for, with the key and resolution of its fact. */
+  /**
+   * Creates an incident from an issue, taking the key and the resolution from the issue's fact row.
+   */
   public static IncidentCandidate of(Issue issue, IssueFact fact, Suspects suspects) {
     String whyNot =
         switch (Objects.requireNonNullElse(fact.whyNot(), "")) {
@@ -62,7 +70,10 @@ public record IncidentCandidate(
         whyNot);
   }
 
-  /** Returns the incident of an on-call tool, after {@link MergedIncidents#resolve}. */
+  /**
+   * Creates an incident from an on-call tool's incident, which must already have passed through
+   * {@link MergedIncidents#resolve}.
+   */
   public static IncidentCandidate of(Incident incident, Suspects suspects) {
     return new IncidentCandidate(
         idsOf(
@@ -81,7 +92,7 @@ public record IncidentCandidate(
         incident.urgency().equals("low") ? "low urgency" : null);
   }
 
-  /** Returns the incident that a report to the API stands for. */
+  /** Creates an incident from a report to the API. */
   public static IncidentCandidate of(IncidentReport report, Suspects suspects) {
     return new IncidentCandidate(
         idsOf(report, report.id(), report.id(), "incident:" + report.id(), report.url()),
@@ -95,7 +106,10 @@ public record IncidentCandidate(
         null);
   }
 
-  /** Returns the incident with the times of a correction. It never starts after its end. */
+  /**
+   * Returns a copy with the start and end times that a correction sets. If the start would be after
+   * the end, it is moved to the end.
+   */
   IncidentCandidate withTimesOf(Correction correction) {
     Instant start = Objects.requireNonNullElse(correction.openedAt(), openedAt);
     Instant end = correction.resolvedAt() == null ? resolvedAt : correction.resolvedAt();

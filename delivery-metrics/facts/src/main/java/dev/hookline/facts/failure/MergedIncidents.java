@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** A merged incident ends with the incident that it was merged into, whatever its service. */
+/**
+ * Tracks incidents that were merged into other incidents in an on-call tool. A merged incident ends
+ * when its target does, even if they belong to different services.
+ */
 public final class MergedIncidents {
 
   private static final int MAX_MERGES = 10;
@@ -43,7 +46,10 @@ public final class MergedIncidents {
     return merged;
   }
 
-  /** Gives a merged incident the resolution of its target, and drops the reference to it. */
+  /**
+   * Returns a copy of an incident with {@code mergedInto} cleared. If the incident was merged, the
+   * copy has the resolution time of the incident that it ended up in.
+   */
   public Incident resolve(Incident incident) {
     Incident target = incident;
     for (int i = 0; i < MAX_MERGES && target != null && !target.mergedInto().isEmpty(); i++) {

@@ -4,7 +4,7 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What came of a rollout.
+ * The outcome of a rollout: whether it failed, when it recovered, and whether it was rework.
  *
  * @param failure incident, rolled back, reverted, failure status, hotfix or correction; null if it
  *     did not fail

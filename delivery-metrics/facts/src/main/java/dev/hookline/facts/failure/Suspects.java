@@ -20,9 +20,9 @@ import org.jspecify.annotations.Nullable;
  * The services that an incident may be about. All of them are in one scope.
  *
  * @param services names of services
- * @param repository key of a repository whose services are all meant; may be empty
- * @param isAmbiguous whether the incident's name for its service fits several services, and so
- *     counts as fitting none
+ * @param repository the key of a repository, all of whose services are suspected; may be empty
+ * @param isAmbiguous whether the service name in the incident matches several services, in which
+ *     case none is suspected
  */
 public record Suspects(
     String scope, List<String> services, String repository, boolean isAmbiguous) {
@@ -74,7 +74,7 @@ public record Suspects(
         directory);
   }
 
-  /** Finds the service with a name, or else the repository, with or without its owner. */
+  /** Resolves a name to a service, or else to a repository by its full or short name. */
   public static Suspects ofService(String name, ServiceDirectory directory) {
     List<String> services = directory.servicesCalled(name);
     if (services.isEmpty()) {
@@ -97,8 +97,8 @@ public record Suspects(
   }
 
   /**
-   * An incident is in one scope. If its services are in several scopes, only the services of the
-   * scope that sorts last are kept.
+   * Creates the suspects for the given services. An incident can belong to only one scope, so if
+   * the services span several, only those in the scope whose name sorts last are kept.
    */
   private static Suspects ofServices(List<String> services, ServiceDirectory directory) {
     String scope = Collections.max(services.stream().map(directory::scopeOfService).toList());
@@ -117,7 +117,7 @@ public record Suspects(
     return new Suspects(directory.scopeOf(key), List.of(), key, false);
   }
 
-  /** Returns whether no service and no repository fits. */
+  /** Returns whether the incident matched neither a service nor a repository. */
   public boolean isEmpty() {
     return services.isEmpty() && repository.equals(UNKNOWN);
   }

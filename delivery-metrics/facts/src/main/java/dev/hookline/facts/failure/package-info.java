@@ -1,4 +1,4 @@
-/** Which rollouts failed, when they recovered, and which are rework. */
+/** Determines which rollouts failed, when they recovered, and which are rework. */
 @NullMarked
 package dev.hookline.facts.failure;
 

@@ -12,7 +12,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The pushes to each branch. A merge stands for its push if that push was not reported. */
+/**
+ * The pushes to each branch of a repository, in time order. If the push for a merged pull request
+ * was never reported, it is inferred from the merge.
+ */
 public final class BranchLog {
   private static final Pattern MERGE_OF_BRANCH =
       Pattern.compile("Merge '?(?:origin/|upstream/)?([^ ']+)'?(?: into \\S+)?");
@@ -51,22 +54,28 @@ public final class BranchLog {
     return byBranch.from(branch, push -> push.at().isAfter(at));
   }
 
-  /** Returns the earlier pushes to the branch of a push, newest first. */
+  /** Returns the pushes to the same branch that precede the given push, newest first. */
   public Stream<BranchPush> before(BranchPush push) {
     return byBranch.before(push.branch(), other -> BranchPush.ORDER.compare(other, push) >= 0);
   }
 
-  /** Returns the commit of a branch at a time; empty if it is unknown. */
+  /** Returns the tip commit of a branch at the given time; empty if it is unknown. */
   public String tip(String branch, Instant at) {
     return until(branch, at).findFirst().map(BranchPush::after).orElse("");
   }
 
-  /** Returns whether the branch's next push after a time does not start at its known commit. */
+  /**
+   * Returns whether a push may be missing around the given time, because the branch's next push
+   * does not start at the tip that is known for that time.
+   */
   public boolean hasGap(String branch, Instant at) {
     return after(branch, at).limit(1).anyMatch(next -> !next.before().equals(tip(branch, at)));
   }
 
-  /** Returns whether a commit is a merge. Its subject decides only if its parents are unknown. */
+  /**
+   * Returns whether a commit is a merge commit. If its parents are unknown, this is guessed from
+   * its subject.
+   */
   public boolean isMerge(Commit commit) {
     List<String> parents =
         commit.parents().isEmpty() ? git.parents(commit.sha()) : commit.parents();

@@ -12,7 +12,7 @@ import java.util.List;
  *     unknown
  * @param after the branch's commit afterwards; never empty
  * @param commits the listed commits, oldest first
- * @param sequence its place among the pushes with the same time
+ * @param sequence the position among pushes that have the same timestamp
  */
 public record BranchPush(
     String branch,
@@ -32,7 +32,10 @@ public record BranchPush(
           .thenComparingLong(BranchPush::sequence)
           .thenComparing(BranchPush::after);
 
-  /** Returns the push that a merge implies. It follows the reported pushes of its time. */
+  /**
+   * Creates the push that must have happened when a pull request was merged. It sorts after any
+   * reported push with the same timestamp.
+   */
   static BranchPush ofMerge(PullRequestHistory request) {
     return new BranchPush(
         request.latest().baseRef(),

@@ -20,13 +20,19 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** What all imports from a repository's clones have sent: commits with real parents, and tags. */
+/**
+ * The commits and tags that were imported from git clones of a repository. Unlike commits from
+ * webhooks, these commits have their real parents.
+ */
 public final class CloneObjects {
 
   /** The source of the objects that are read from a clone. */
   public static final String SOURCE = "git";
 
-  /** Several imports may send a commit. The row that tells most comes first. */
+  /**
+   * Sorts commits by committer date. If several imports sent the same commit, the most complete
+   * version comes first.
+   */
   private static final Comparator<Commit> COMMIT_ORDER =
       Comparator.comparing(Commit::pushedAt)
           .thenComparing(Commit::sha)
@@ -44,7 +50,8 @@ public final class CloneObjects {
     ofType(Commit.class, objects)
         .sorted(COMMIT_ORDER)
         .forEach(commit -> commits.putIfAbsent(commit.sha(), commit));
-    // A lightweight tag has its commit's time, so only the import's time tells where it is now.
+    // A lightweight tag only has its commit's date, so if a tag has moved, the time of the import
+    // decides which target is current.
     ofType(Tag.class, objects)
         .sorted(
             Comparator.comparingLong((Tag tag) -> tag.origin().version())
@@ -76,17 +83,23 @@ public final class CloneObjects {
     return tags;
   }
 
-  /** Returns the default branch's commit; empty if it is unknown. */
+  /** Returns the tip commit of the default branch; empty if it is unknown. */
   String tip() {
     return tip;
   }
 
-  /** Maps each commit that a shallow clone lacked to the earlier tip that it probably contains. */
+  /**
+   * Returns the gaps left by shallow clones. Each key is a missing commit, and its value is the tip
+   * of an earlier import that the missing commit probably contains.
+   */
   Map<String, String> gaps() {
     return gaps;
   }
 
-  /** Returns the commits that no force push has removed, oldest first. */
+  /**
+   * Returns the commits that are reachable from the default branch or a tag, oldest first, which
+   * leaves out those removed by a force push. If the tip is unknown, returns all commits.
+   */
   public Stream<Commit> reachable() {
     if (tip.isEmpty()) {
       return commits.values().stream();
@@ -133,8 +146,8 @@ public final class CloneObjects {
   }
 
   /**
-   * A shallow clone may end before it reaches the tip of an earlier import. That is a gap in the
-   * history, and no sign of a force push.
+   * Finds the places where a shallow clone ends before reaching the tip of an earlier import. These
+   * are treated as gaps in the history rather than as force pushes.
    */
   private void findGaps(List<String> tips) {
     Set<String> seen = new HashSet<>();
@@ -150,7 +163,10 @@ public final class CloneObjects {
     }
   }
 
-  /** Adds the unknown first parents among new ancestors, each under the time of its child. */
+  /**
+   * Walks the unseen ancestors of a commit, and adds each first parent that was not imported to
+   * {@code missing}, keyed by its child's committer date.
+   */
   private void addMissingParents(String sha, Set<String> seen, Map<Instant, String> missing) {
     for (String ancestor : addAncestors(sha, seen)) {
       Commit commit = commits.get(ancestor);

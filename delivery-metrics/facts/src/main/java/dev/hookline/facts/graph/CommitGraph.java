@@ -19,16 +19,21 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A graph in which an edge says that one commit contains another commit. An edge is certain or a
- * guess. The graph may have cycles, because it is made of what senders claim.
+ * The ancestry of a repository's commits. An edge means that one commit contains another, and is
+ * either certain or guessed. The graph may have cycles, because it is built from unverified webhook
+ * data.
  *
- * <p>A rule that asks about a commit runs again if that commit or one of its ancestors changes.
+ * <p>Lookups are recorded in the dataflow, so a rule that queries a commit is rerun when that
+ * commit or one of its ancestors changes.
  */
 public final class CommitGraph {
   /** The minimum length of an abbreviated hash. */
   private static final int MIN_HASH_LENGTH = 7;
 
-  /** The maximum number of commits to visit in all checks of gaps. Later gaps stay open. */
+  /**
+   * The limit on the commits visited by all cycle checks of one update. Once it is reached, gaps
+   * that would need a check are not bridged.
+   */
   private static final long MAX_GAP_VISITS = 20_000_000;
 
   private static final Comparator<Edge> GAP_ORDER =
@@ -37,7 +42,7 @@ public final class CommitGraph {
   private static final class Node {
     final int index;
 
-    /** The number of edges that name the commit. Without any, it is not known. */
+    /** The number of edges from or to the commit. A commit without edges counts as unknown. */
     int edges;
 
     Node(int index) {
@@ -65,12 +70,14 @@ public final class CommitGraph {
     flow.addStep(this::complete);
   }
 
-  /** Returns the index of a commit, also if it is not known. An index never changes. */
+  /**
+   * Returns the index of a commit, assigning one if the commit is unknown. Indexes never change.
+   */
   public int indexOf(String sha) {
     return node(sha).index;
   }
 
-  /** Returns the commit that has an index. */
+  /** Returns the hash of the commit with the given index. */
   public String hashOf(int index) {
     return hashes.get(index);
   }
@@ -80,7 +87,10 @@ public final class CommitGraph {
     return known(sha) != null;
   }
 
-  /** Returns the only known commit that starts with this hash, or else the hash itself. */
+  /**
+   * Expands an abbreviated hash. Returns the argument unchanged unless it is the prefix of exactly
+   * one known commit.
+   */
   public String expand(String hash) {
     if (hash.length() < MIN_HASH_LENGTH || isKnown(hash)) {
       return hash;
@@ -95,8 +105,9 @@ public final class CommitGraph {
   }
 
   /**
-   * Returns whether a commit is or contains an ancestor. The search trusts the order of commits on
-   * a branch. It does not trust a guess of where a branch starts, which is wrong too often.
+   * Returns whether {@code ancestor} is the commit {@code sha} or one of its ancestors. The search
+   * follows edges guessed from the order of commits on a branch, but not guesses about where a
+   * branch starts, which are wrong too often.
    */
   public boolean contains(String sha, String ancestor) {
     Node start = known(sha);
@@ -104,7 +115,8 @@ public final class CommitGraph {
     if (start == null || target == null) {
       return false;
     }
-    // It searches level by level, so that the number of visits depends on no order of edges.
+    // The search is breadth-first, so that the number of visits does not depend on the order of the
+    // edges.
     searches++;
     List<Integer> level = List.of(start.index);
     while (!level.isEmpty() && !level.contains(target.index)) {
@@ -128,9 +140,11 @@ public final class CommitGraph {
   /**
    * Visits a commit and the commits that it contains, and adds them to {@code seen}.
    *
-   * @param seen commits of earlier calls, which are not visited again
-   * @param certain gets the {@link #indexOf indexes} of the commits that certain edges lead to
-   * @param guessed then gets the indexes of the commits that only a guess leads to
+   * @param seen the commits visited by earlier calls, which are skipped
+   * @param certain receives the {@link #indexOf indexes} of the commits that are reachable through
+   *     certain edges
+   * @param guessed afterwards receives the indexes of the commits that are reachable only through a
+   *     guessed edge
    */
   public void visitNew(String sha, BitSet seen, IntConsumer certain, IntConsumer guessed) {
     Node start = known(sha);
@@ -143,7 +157,7 @@ public final class CommitGraph {
     }
   }
 
-  /** Like {@link #visitNew}, but follows no guess. */
+  /** Like {@link #visitNew}, but follows only certain edges. */
   public void visitCertain(String sha, BitSet seen, IntConsumer visitor) {
     Node start = known(sha);
     if (start != null) {
@@ -151,7 +165,10 @@ public final class CommitGraph {
     }
   }
 
-  /** Makes the rules run again that have asked about these commits, or about a descendant. */
+  /**
+   * Marks the given commits and their descendants as changed, so that the rules that queried them
+   * are rerun. Clears {@code commits}.
+   */
   public void invalidate(BitSet commits) {
     if (!commits.isEmpty()) {
       ranks.withDescendants(commits).stream().mapToObj(hashes::get).forEach(keys::change);
@@ -159,7 +176,10 @@ public final class CommitGraph {
     }
   }
 
-  /** Follows the certain edges, and collects the targets of the guesses. */
+  /**
+   * Visits the commits reachable through certain edges, and adds the target of each guessed edge to
+   * {@code guesses}.
+   */
   private void visit(int start, List<Integer> guesses, BitSet seen, IntConsumer visitor) {
     int[] open = {start};
     int size = 1;
@@ -198,7 +218,10 @@ public final class CommitGraph {
     }
   }
 
-  /** Ends an update of the edges: ranks the commits, and decides again which gaps are bridged. */
+  /**
+   * Finishes an update of the edges by recomputing the ranks and deciding again which gaps
+   * (unreported pushes) are bridged with a guessed edge.
+   */
   private void complete() {
     if (changed.isEmpty()) {
       return;
@@ -214,14 +237,14 @@ public final class CommitGraph {
     invalidate(changed);
   }
 
-  /** Ranks that hold with all bridges also hold with some of them. */
+  /** Computes the ranks as if every gap were bridged. They remain valid if only some gaps are. */
   private void rankAsIfBridged(List<Edge> allGaps) {
     allGaps.forEach(gap -> link(gap, true));
     ranks = new Ranks(edges, hashes.size());
     allGaps.forEach(gap -> link(gap, false));
   }
 
-  /** Bridges each gap by a guess, oldest first, unless that may close a cycle. */
+  /** Adds a guessed edge across each gap, oldest first, unless the edge might create a cycle. */
   private void bridge(List<Edge> allGaps) {
     bridges = new HashSet<>();
     lastSearch = new long[hashes.size()];

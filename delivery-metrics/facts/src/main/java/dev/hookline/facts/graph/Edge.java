@@ -4,21 +4,23 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Says that one commit contains another commit. An edge from a commit to itself only makes the
- * commit known.
+ * An edge of the commit graph, which states that commit {@code sha} contains commit {@code
+ * contained}. An edge from a commit to itself merely registers the commit as known.
  *
- * @param gapAt set if unreported pushes lie between the commits. Such a gap is bridged only if that
- *     closes no cycle.
+ * @param gapAt when a gap of unreported pushes between the two commits was noticed; null for a
+ *     normal edge. An edge across a gap is used only if it creates no cycle.
  */
 record Edge(String sha, String contained, Basis basis, @Nullable Instant gapAt) {
 
-  /** Why a commit is held to contain another commit. */
+  /** The evidence on which an edge is based. */
   enum Basis {
-    /** The provider or git states it. Only such an edge is certain. */
+    /** The provider or git states the relationship. Only these edges are certain. */
     STATED(0),
-    /** The commits followed each other on one branch. */
+    /** Guessed because the commits followed each other on the same branch. */
     ORDER(1),
-    /** The first commit's branch was probably cut from the other commit. */
+    /**
+     * Guessed because the containing commit's branch was probably cut from the contained commit.
+     */
     BRANCH_START(2);
 
     private final int code;

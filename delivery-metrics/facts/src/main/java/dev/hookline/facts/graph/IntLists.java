@@ -4,8 +4,9 @@ import java.util.Arrays;
 import java.util.function.IntConsumer;
 
 /**
- * A list of numbers for each commit index, as linked lists in arrays. Each service of a monorepo
- * walks the whole graph, which would be slow with an object for each entry.
+ * Maps each commit index to a list of ints, stored as linked lists in primitive arrays. Every
+ * service of a monorepo walks the whole commit graph, which would be slow with one object per
+ * entry.
  */
 public final class IntLists {
   /** The entry that ends each list. */

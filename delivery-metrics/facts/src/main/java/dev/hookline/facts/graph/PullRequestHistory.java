@@ -11,10 +11,10 @@ import org.jspecify.annotations.Nullable;
  * A pull request with its earlier states.
  *
  * @param states its states, oldest first
- * @param mergedAt when it was merged, also if only a push shows that; null if it was not
+ * @param mergedAt when it was merged, as reported or inferred from a push; null if it is not merged
  * @param sha its merge commit; empty if there is none or it is unknown
- * @param isShaGuessed whether only the time of a push or the subject of a commit tells that merge
- *     commit
+ * @param isShaGuessed whether the merge commit was guessed from the time of a push or the subject
+ *     of a commit
  */
 public record PullRequestHistory(
     PullRequest latest,
@@ -37,7 +37,10 @@ public record PullRequestHistory(
     return latest.headRepoId() != latest.repoId();
   }
 
-  /** Returns the branch whose pushes have its commits. */
+  /**
+   * Returns the branch name under which the pull request's commits are pushed. For a fork, this is
+   * the name from {@link #forkBranch}.
+   */
   public String branch() {
     return isFromFork() ? forkBranch(latest.number()) : latest.headRef();
   }
@@ -61,7 +64,10 @@ public record PullRequestHistory(
     return latest.state().equals("open") && mergedAt != null ? mergedAt : latest.closedAt();
   }
 
-  /** Returns whether only the subject of a commit says that it was merged. */
+  /**
+   * Returns whether the merge was guessed from a commit's subject, while the provider's events
+   * still show the pull request as open.
+   */
   public boolean isMergeGuessed() {
     return isShaGuessed && latest.state().equals("open");
   }

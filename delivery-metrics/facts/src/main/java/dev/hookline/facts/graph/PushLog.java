@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** The reported pushes to a repository's branches, and its commits. */
+/**
+ * Indexes the reported pushes to a repository's branches, and the commits known from pushes or
+ * imports.
+ */
 public final class PushLog {
   private static final Comparator<Commit> IMPORT_ORDER =
       Comparator.comparing(Commit::pushedAt)
@@ -35,7 +38,7 @@ public final class PushLog {
             BranchPush.ORDER);
     byTip = pushes.indexAll(push -> List.of(push.before(), push.after()), BranchPush.ORDER);
     byIsOnDefaultBranch = pushes.index(BranchPush::onDefaultBranch, BranchPush.ORDER);
-    // The worker sends real parents without a push.
+    // When the worker fetches a commit's real parents, it sends the commit without a push.
     Relation<Commit> candidates =
         objects.relation(Commit.class).filter(commit -> !commit.parents().isEmpty());
     withParents = candidates.index(Commit::sha, IMPORT_ORDER);
@@ -47,7 +50,8 @@ public final class PushLog {
 
   /**
    * Returns the time of the first reported push to the default branch; {@link Instant#MAX} if there
-   * is none. Other events can be about a distant past, such as a new label on an old pull request.
+   * is none. Only pushes show when reporting began, because other events can concern old objects,
+   * such as a new label on an old pull request.
    */
   public Instant firstPushAt() {
     BranchPush first = byIsOnDefaultBranch.first(true);
@@ -64,7 +68,10 @@ public final class PushLog {
     return byCommit.get(sha);
   }
 
-  /** Returns a commit as the first push lists it, or else as the clone has it, or null. */
+  /**
+   * Looks up a commit in the first push that lists it, or else in the imported clone. Returns null
+   * if neither has it.
+   */
   public @Nullable Commit commit(String sha) {
     BranchPush first = byCommit.first(sha);
     return first == null ? git.commits().get(sha) : first.commits().get(first.positionOf(sha));

@@ -14,9 +14,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Finds the merges that only a push to the base branch shows. Either the event of the merge was
- * lost, so that the pull request seems open, or a bot pushed the change and closed the pull
- * request.
+ * Infers from pushes to the base branch that a pull request was merged, although no event says so.
+ * Either the merge event was lost, so the pull request still looks open, or a bot pushed the change
+ * and closed the pull request.
  */
 final class PushedMerges {
   private static final Pattern LAST_REFERENCE = Pattern.compile("\\(([#!]\\d{1,18})\\)\\s*$");
@@ -39,7 +39,7 @@ final class PushedMerges {
     this.byBranch = requests.indexAll(request -> List.of(request.headRef()), byNumber);
   }
 
-  /** Returns a pull request with the merge that a push shows, or else as its events report it. */
+  /** Returns the pull request marked as merged if a push shows a merge, and unchanged otherwise. */
   PullRequestHistory resolve(PullRequestHistory reported) {
     Optional<PullRequestHistory> merged =
         switch (reported.latest().state()) {
@@ -80,8 +80,9 @@ final class PushedMerges {
   }
 
   /**
-   * A push has not merged a pull request that was still open afterwards. For example, the head of a
-   * merge request without commits is an older commit of its base.
+   * Returns whether a push could have merged a pull request: it must go to the base branch, and the
+   * pull request must not have been seen open afterwards. The second check matters for a merge
+   * request without commits, whose head is an older commit of its base.
    */
   private static boolean mayHaveMerged(BranchPush push, PullRequestHistory open) {
     Instant lastSeenOpen =
@@ -92,13 +93,14 @@ final class PushedMerges {
   }
 
   /**
-   * Returns the last commit after the head that says it merges the pull request or its branch.
-   * Without one, the merge was a fast-forward to the head.
+   * Returns the pull request's merge commit in a push, which is the last commit after the head
+   * whose subject says that it merges the pull request or its branch. If there is none, the merge
+   * was a fast-forward, and the head is returned.
    */
   private static String mergeCommitIn(BranchPush push, PullRequestHistory open) {
     PullRequest request = open.latest();
     String reference = referenceTo(request);
-    // The branch of a fork can have the name of the base.
+    // A fork's branch can have the same name as the base branch.
     boolean hasOwnName = !request.headRef().equals(request.baseRef());
     int head = push.positionOf(request.headSha());
     for (int i = push.commits().size() - 1; head >= 0 && i > head; i--) {
@@ -115,7 +117,8 @@ final class PushedMerges {
   }
 
   /**
-   * The merge commit of another pull request, or a commit of its branch, only mentions a number.
+   * Returns whether a commit belongs to a different pull request, as its merge commit or as a
+   * commit of its branch. Such a commit only mentions this pull request's number.
    */
   private boolean isOfOtherRequest(Commit commit, PullRequest request) {
     String firstBranch = log.listing(commit.sha()).get(0).branch();
@@ -129,7 +132,10 @@ final class PushedMerges {
     return push.commits().stream().filter(commit -> referenceOf(commit).equals(reference));
   }
 
-  /** At GitLab, {@code #12} is an issue. */
+  /**
+   * Returns how commit subjects refer to a pull request: {@code #12}, or {@code !12} at GitLab,
+   * where {@code #12} means an issue.
+   */
   private static String referenceTo(PullRequest request) {
     return (request.origin().source().equals("gitlab") ? "!" : "#") + request.number();
   }

@@ -3,13 +3,17 @@ package dev.hookline.facts.graph;
 import java.util.BitSet;
 
 /**
- * Numbers commits so that no commit contains a commit with a higher rank. The commits of a cycle
- * share a rank. This is Tarjan's algorithm for strongly connected components, without recursion.
+ * A topological ranking of commits, in which no commit contains a commit of a higher rank. Commits
+ * on a cycle share a rank. It is computed with an iterative version of Tarjan's algorithm for
+ * strongly connected components.
  */
 final class Ranks {
   private final IntLists edges;
 
-  /** The commits, lowest rank first. A rank is the position at which its commits end. */
+  /**
+   * The commits, lowest rank first. A rank's value is the exclusive end position of its commits in
+   * this array.
+   */
   private final int[] ranked;
 
   private final int[] ranks;
@@ -31,7 +35,7 @@ final class Ranks {
     return ranks[commit];
   }
 
-  /** Returns some commits, and at least all commits that contain one of them. */
+  /** Returns the given commits and all their descendants. The result may include extra commits. */
   BitSet withDescendants(BitSet commits) {
     BitSet foundRanks = new BitSet();
     for (int commit : ranked) {

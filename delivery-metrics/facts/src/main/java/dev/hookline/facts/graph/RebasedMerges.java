@@ -20,20 +20,21 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the commits of a merge request that GitLab rebased during a fast-forward merge.
+ * Finds the real merge commit of a merge request that GitLab rebased during a fast-forward merge.
  *
- * <p>The webhook names only the old head. The copies have the authors and subjects of the merge
- * request's commits, and are pushed to its base as it merges. The last copy is its merge commit.
+ * <p>The webhook names only the head from before the rebase. The rebased copies are recognised by
+ * having the same authors and subjects as the merge request's commits, and by being pushed to the
+ * base branch around the time of the merge. The last copy is the merge commit.
  *
- * <p>No push lists the commits of a fork. Its copies are guessed to be the push at the time of the
- * merge that no other merge explains.
+ * <p>Pushes to a fork are not reported, so its commits cannot be matched. In that case, the merge
+ * is guessed to be the push closest in time that belongs to no other merge.
  */
 final class RebasedMerges {
 
   /** The maximum time between a merge and the receipt of its push. */
   private static final Duration MAX_DELAY = Duration.ofHours(1);
 
-  /** The maximum time between a merge and its push, if nothing but the time ties them. */
+  /** The maximum time between a merge and its push when they are matched by time alone. */
   private static final Duration MAX_GUESSED_DELAY = Duration.ofMinutes(5);
 
   /** The maximum number of pushes to a merge request's branch that are searched for its commits. */
@@ -41,7 +42,7 @@ final class RebasedMerges {
 
   private record Key(String author, String subject) {}
 
-  /** What all searches of a repository read. */
+  /** The indexes that are shared by all searches in one repository. */
   private record Indexes(
       PushLog log,
       Index<String, BranchPush> pushesByBranch,
@@ -52,7 +53,7 @@ final class RebasedMerges {
   private final PushLog log;
   private final Map<Key, NavigableMap<Instant, Commit>> unclaimed = new HashMap<>();
 
-  /** The last commit of each push to the base that no merge explains, by time. */
+  /** The new tip of each push to the base branch that is not matched to a merge yet, by time. */
   private final NavigableMap<Instant, String> unclaimedPushes = new TreeMap<>();
 
   private RebasedMerges(Indexes indexes) {
@@ -60,7 +61,7 @@ final class RebasedMerges {
     this.log = indexes.log();
   }
 
-  /** Returns the pull requests, and gives each rebased merge request its real merge commit. */
+  /** Returns the pull requests, with the merge commit of each rebased merge request corrected. */
   static Relation<PullRequestHistory> resolve(Relation<PullRequestHistory> requests, PushLog log) {
     Relation<PullRequestHistory> fastForwards = requests.filter(RebasedMerges::isFastForward);
     Indexes indexes =
@@ -75,8 +76,9 @@ final class RebasedMerges {
   }
 
   /**
-   * Merges into one branch compete for the same copies until there is a pause. The first merge
-   * after a pause stands for all merges up to the next pause.
+   * Resolves a batch of merges into one branch that are close enough in time to compete for the
+   * same rebased commits. To handle each batch once, it returns nothing unless {@code first} is the
+   * batch's first merge.
    */
   private List<PullRequestHistory> resolveFrom(PullRequestHistory first) {
     String base = first.latest().baseRef();
@@ -135,14 +137,20 @@ final class RebasedMerges {
     return request.mergedAt() != null && !head.isEmpty() && request.sha().equals(head);
   }
 
-  /** Returns whether it was merged by fast-forward, but its head never reached its base. */
+  /**
+   * Returns whether a merge request was rebased on merge: it is reported as a fast-forward, but its
+   * head never reached the base branch.
+   */
   private boolean isRebased(PullRequestHistory request) {
     return isFastForward(request)
         && Stream.concat(log.listing(request.sha()).stream(), log.fromOrTo(request.sha()).stream())
             .noneMatch(push -> push.branch().equals(request.latest().baseRef()));
   }
 
-  /** Indexes the commits of a branch that may be copies. */
+  /**
+   * Collects the commits and pushes on the base branch in a time range that may be the result of a
+   * rebase.
+   */
   private void readBase(String branch, Instant from, Instant until) {
     Stream<BranchPush> pushes =
         indexes.pushesByBranch().from(branch, push -> !push.at().isBefore(from));
@@ -167,7 +175,8 @@ final class RebasedMerges {
     Instant end = head == null ? request.end() : head.pushedAt();
     Stream<BranchPush> pushes =
         indexes.pushesByBranch().before(request.branch(), push -> push.at().isAfter(end));
-    // In a stack, the head may have been pushed to the upper branch first.
+    // With stacked merge requests, the head may have been pushed to a branch higher in the stack
+    // first.
     List<Commit> commits = new ArrayList<>(Stream.ofNullable(head).toList());
     for (BranchPush push : Timeline.takeThrough(pushes.limit(MAX_PUSHES), BranchPush::created)) {
       List<Commit> pushed = log.firstSeen(push);

@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** Joins the pushes to branches with their commits, and orders those that have the same time. */
+/** Joins branch pushes with their commits, and orders pushes that have the same timestamp. */
 final class ReportedPushes {
   private record Key(String branch, String after) {}
 
@@ -46,7 +46,10 @@ final class ReportedPushes {
     return pushes.derive(new ReportedPushes(objects, pushes, isByBot)::allAtTimeOf);
   }
 
-  /** The first push of a time stands for all pushes of that time. */
+  /**
+   * Returns all pushes with the timestamp of {@code first}, in order. To handle each timestamp
+   * once, it returns nothing unless {@code first} is the first of them in the index.
+   */
   private List<BranchPush> allAtTimeOf(Push first) {
     if (!byTime.isFirst(first.pushedAt(), first)) {
       return List.of();
@@ -82,7 +85,10 @@ final class ReportedPushes {
         /* sequence= */ 0);
   }
 
-  /** Fetched commits replace a truncated list. */
+  /**
+   * Returns the commits of a push. If the webhook's list was truncated, the commits fetched later
+   * are used instead, provided that there are more of them.
+   */
   private List<Commit> commitsOf(Push push) {
     String eventId = push.origin().eventId();
     List<Commit> listed = commitsByEvent.get(eventId);
@@ -93,7 +99,10 @@ final class ReportedPushes {
     return fetched.size() > listed.size() ? fetched : listed;
   }
 
-  /** Pushes with the same time follow the chain from before to after. */
+  /**
+   * Orders pushes with the same timestamp, so that each push follows the one whose {@code after} is
+   * its {@code before}.
+   */
   private static List<BranchPush> inOrder(Map<Key, BranchPush> pushes) {
     Map<Key, Integer> depths = new HashMap<>();
     for (Key last : pushes.keySet()) {

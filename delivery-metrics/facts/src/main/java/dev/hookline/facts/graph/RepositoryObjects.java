@@ -43,7 +43,10 @@ public final class RepositoryObjects {
     input(object.getClass()).add(object);
   }
 
-  /** Removes an instance that was added, and that is from the provider. */
+  /**
+   * Removes an object, which must be the same instance that was added. Objects from a clone cannot
+   * be removed.
+   */
   public void remove(ModelObject object) {
     input(object.getClass()).remove(object);
   }
@@ -57,12 +60,14 @@ public final class RepositoryObjects {
     return this.<T>input(type).items();
   }
 
-  /** Returns the provider's objects of a type, for rules that follow their changes. */
+  /**
+   * Returns the provider's objects of a type as a relation, for rules that update incrementally.
+   */
   public <T extends ModelObject> Relation<T> relation(Class<T> type) {
     return this.<T>input(type).relation();
   }
 
-  /** Returns the dataflow of all that is derived from these objects. */
+  /** Returns the dataflow that maintains everything derived from these objects. */
   public Dataflow flow() {
     return flow;
   }
@@ -77,7 +82,7 @@ public final class RepositoryObjects {
     return source;
   }
 
-  /** Returns the provider's id; 0 stands for a repository that is not known. */
+  /** Returns the provider's id of the repository; 0 for the unknown repository. */
   public long id() {
     return id;
   }
@@ -87,7 +92,10 @@ public final class RepositoryObjects {
     return name;
   }
 
-  /** Returns whether it is archived or deleted, so that nothing in it waits any more. */
+  /**
+   * Returns whether the repository is archived or deleted, in which case its pull requests and
+   * changes no longer count as waiting.
+   */
   public boolean isArchived() {
     return isArchived;
   }

@@ -8,7 +8,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Searches in lists that are sorted by time. */
+/** Utilities for searching lists that are sorted by time. */
 public final class Timeline {
   private Timeline() {}
 
@@ -22,7 +22,7 @@ public final class Timeline {
     return firstMatch(items, item -> !timeOf.apply(item).isBefore(time));
   }
 
-  /** Returns a new list of the items up to the first item that meets a condition, inclusive. */
+  /** Returns a new list of the items up to and including the first that matches {@code isLast}. */
   public static <T> List<T> takeThrough(Stream<T> items, Predicate<T> isLast) {
     List<T> taken = new ArrayList<>();
     Iterator<T> rest = items.iterator();
@@ -42,7 +42,10 @@ public final class Timeline {
     return first.isAfter(second) ? first : second;
   }
 
-  /** Returns the index of the first item that meets a condition which all later items meet. */
+  /**
+   * Returns the index of the first matching item by binary search, or the list's size if none
+   * matches. All matching items must come after all other items.
+   */
   public static <T> int firstMatch(List<T> items, Predicate<T> isLate) {
     int low = 0;
     int high = items.size();

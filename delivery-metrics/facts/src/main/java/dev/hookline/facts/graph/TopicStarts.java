@@ -11,21 +11,23 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds where the topic branch of a commit starts. It remembers its answers, so it must be dropped
- * together with the result that it was made for.
+ * Traces a commit back to the start of its topic branch. Results are cached and never invalidated,
+ * so an instance must be discarded together with whatever was computed from it.
  */
 public final class TopicStarts {
   private final History history;
   private final PushLog log;
   private final Map<BranchPush, Optional<UnknownStart>> byPush = new HashMap<>();
 
-  /** Takes the history of a repository. */
   public TopicStarts(History history) {
     this.history = history;
     this.log = history.log();
   }
 
-  /** Returns the start of a commit's topic branch; null if the graph has the commit's ancestors. */
+  /**
+   * Returns the evidence about where a commit's topic branch starts; null if the commit graph
+   * already knows the commit's ancestors, or no topic branch is found.
+   */
   public @Nullable UnknownStart of(String sha) {
     if (hasKnownAncestors(sha)) {
       return null;
@@ -35,7 +37,11 @@ public final class TopicStarts {
         .orElseGet(() -> ofHeadWithoutPush(sha));
   }
 
-  /** The new commits of a push start where its {@code before} starts, if that commit is known. */
+  /**
+   * Follows the chain of pushes back through their {@code before} commits to the push that created
+   * or rewrote the topic branch. Returns nothing if the chain reaches a commit with known
+   * ancestors.
+   */
   private Optional<UnknownStart> ofPush(BranchPush last) {
     List<BranchPush> chain = new ArrayList<>();
     Optional<UnknownStart> start = Optional.empty();
@@ -66,7 +72,10 @@ public final class TopicStarts {
     return pushes.isEmpty() || history.starts().isLongLived(pushes.get(0)) ? null : pushes.get(0);
   }
 
-  /** The pushes to a fork are never reported, and other pushes may be lost. */
+  /**
+   * Finds the start through a pull request that had this commit as its head, or returns null. This
+   * covers forks, whose pushes are never reported, and lost pushes.
+   */
   private @Nullable UnknownStart ofHeadWithoutPush(String sha) {
     Commit head = log.commit(sha);
     for (PullRequestHistory request : history.requests().withCommit(sha)) {
@@ -86,7 +95,10 @@ public final class TopicStarts {
     return !sha.isEmpty() && (log.commit(sha) != null || hasKnownAncestors(sha));
   }
 
-  /** Returns whether the real parents are known, or a long-lived branch has been at the commit. */
+  /**
+   * Returns whether a commit's real parents are known, or it was once the tip of a long-lived
+   * branch.
+   */
   private boolean hasKnownAncestors(String sha) {
     for (BranchPush push : log.fromOrTo(sha)) {
       if (history.starts().isLongLived(history.branches().first(push.branch()))) {

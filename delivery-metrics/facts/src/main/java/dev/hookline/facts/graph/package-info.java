@@ -1,4 +1,7 @@
-/** Which commit contains which: the history of a repository, as far as webhooks tell it. */
+/**
+ * Reconstructs a repository's history and commit graph from webhooks and imports, to determine
+ * which commits contain which.
+ */
 @NullMarked
 package dev.hookline.facts.graph;
 

@@ -10,17 +10,23 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the {@link Relation relations} of one repository up to date. It records the keys that each
- * rule reads, and the keys whose answers change. Not thread-safe.
+ * Keeps the {@link Relation relations} of one repository up to date incrementally. It records which
+ * keys each rule (a function that derives results) reads, so that the rule is rerun only when the
+ * data behind one of those keys changes. Not thread-safe.
  *
- * <p>A rule may read its own item, constants, an {@link Index}, a {@link NameIndex}, and state that
- * its owner guards with {@link Keys}. It would not run again when any other state changes.
+ * <p>A rule may read only its input item, constants, an {@link Index}, a {@link NameIndex}, and
+ * state that is tracked with {@link Keys}. Changes to any other state do not rerun the rule.
  */
 public final class Dataflow {
-  /** The key of a read that depends on all keys. */
+  /**
+   * The key that is recorded when a rule depends on a whole collection rather than on one entry.
+   */
   static final String ANY_KEY = "any key";
 
-  /** The keys of some state. Its owner reports each read and each change. */
+  /**
+   * Tracks dependencies on one piece of mutable state. The owner of that state must report every
+   * read and every change.
+   */
   public final class Keys {
     private final int salt = ++keySpaces * 0x85EBCA6B;
 
@@ -32,7 +38,7 @@ public final class Dataflow {
       }
     }
 
-    /** Makes the rules that have read a key run again. */
+    /** Marks a key as changed, so that the rules that read it are rerun. */
     public void change(Object key) {
       newlyChanged.add(hash(key));
     }
@@ -49,31 +55,40 @@ public final class Dataflow {
   private Lookups changed = Lookups.NONE;
   private int keySpaces;
 
-  /** Returns keys that differ from all other keys. */
+  /** Creates a separate key space for tracking one piece of state. */
   public Keys newKeys() {
     return new Keys();
   }
 
-  /** Runs a step now, and at each refresh after the earlier steps. */
+  /**
+   * Runs a step now, and again on every {@link #refresh}. Steps run in the order in which they were
+   * added.
+   */
   public void addStep(Runnable step) {
     step.run();
     steps.add(step);
   }
 
-  /** Declares a part of the dataflow at its first use, and returns it at each later use. */
+  /**
+   * Returns the part of the dataflow with the given name, calling {@code declare} to create it on
+   * first use.
+   */
   @SuppressWarnings("unchecked")
   public <V> V declareOnce(Object name, Supplier<V> declare) {
     return (V) declared.computeIfAbsent(name, unused -> declare.get());
   }
 
-  /** Returns the results of a rule that has no item of its own. */
+  /**
+   * Returns a relation with the results of a rule that takes no input item. The rule is rerun when
+   * anything that it read changes.
+   */
   public <R> Relation<R> compute(Supplier<List<R>> rule) {
     return Relation.of(this, List.of(rule)).derive(Supplier::get);
   }
 
   /**
-   * Returns a value that is computed at each refresh, and so needs no record of its reads. The
-   * rules that have read the value run again only if it differs.
+   * Returns a supplier of a value that is recomputed on every refresh, so {@code compute} may read
+   * untracked state. Rules that read the value are rerun only if it has changed.
    */
   public <V> Supplier<V> watch(Supplier<V> compute) {
     Input<V> value = new Input<>(this);
@@ -83,16 +98,19 @@ public final class Dataflow {
   }
 
   /**
-   * Starts an update, and passes on the changes of the inputs.
+   * Starts an update, and propagates the changes of the inputs through all steps.
    *
-   * @param changedNames the names whose answers have changed since the last update
+   * @param changedNames the names whose lookup results have changed since the last update
    */
   public void refresh(Lookups changedNames) {
     changed = changedNames;
     steps.forEach(Runnable::run);
   }
 
-  /** Ends an update. Each reader must have asked for the {@link #changed} keys by now. */
+  /**
+   * Ends an update, and forgets the {@link #changed} keys. Everything that depends on those keys
+   * must have been refreshed before this call.
+   */
   public void finish() {
     newlyChanged = IntStream.builder();
     changed = Lookups.NONE;
@@ -105,7 +123,7 @@ public final class Dataflow {
     return changed;
   }
 
-  /** Runs a rule, and returns all that it has read. The rule must not call this method. */
+  /** Runs a rule, and returns the keys and names that it read. Calls must not be nested. */
   public Lookups record(Runnable rule) {
     IntStream.Builder keys = IntStream.builder();
     reads = keys;

@@ -14,12 +14,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The sorted values of a relation by key. It is built at its first use. Each method records all
- * that its answer depends on, and no method returns a position or a view of the index.
+ * Maps keys to sorted lists of a relation's values, and records each lookup in the dataflow. The
+ * index is built on first use. No method exposes a position or a live view, because reads through
+ * those could not be tracked.
  *
- * <p>A rule that {@link #get gets} a list depends on the whole list. A rule that reads a stream
- * depends only on the gaps between the values that it consumes. Use a stream if a key has many
- * values, as the default branch has many pushes.
+ * <p>A rule that calls {@link #get} depends on the key's whole list. A rule that reads a stream
+ * depends only on the part that it consumes, so prefer streams for keys with many values, such as
+ * the pushes to the default branch.
  */
 public final class Index<K, V> {
   private final Map<K, List<V>> byKey = new HashMap<>();
@@ -54,7 +55,7 @@ public final class Index<K, V> {
     return values.isEmpty() ? null : values.get(values.size() - 1);
   }
 
-  /** Returns whether an instance is the first value of a key. */
+  /** Returns whether {@code value} is the first value of a key, compared by identity. */
   public boolean isFirst(K key, V value) {
     return first(key) == value;
   }
@@ -65,9 +66,9 @@ public final class Index<K, V> {
   }
 
   /**
-   * Returns the late values of a key in order.
+   * Returns a key's values in order, starting at the first value that matches {@code isLate}.
    *
-   * @param isLate a condition that each value meets if the previous value meets it
+   * @param isLate must be monotonic: once it matches a value, it matches all later values
    */
   public Stream<V> from(K key, Predicate<V> isLate) {
     List<V> values = valuesOf(key);
@@ -76,7 +77,10 @@ public final class Index<K, V> {
         .mapToObj(values::get);
   }
 
-  /** Returns the values that {@link #from} leaves out, the last value first. */
+  /**
+   * Returns a key's values that precede the first match of {@code isLate}, in reverse order. This
+   * is the complement of {@link #from}.
+   */
   public Stream<V> before(K key, Predicate<V> isLate) {
     List<V> values = valuesOf(key);
     IntPredicate hasNext = position -> readGap(key, values, position) > 0;
@@ -137,7 +141,10 @@ public final class Index<K, V> {
     }
   }
 
-  /** Notes that a list is about to change in the gap before a position. */
+  /**
+   * Invalidates the reads that are affected by an insertion or removal just before {@code
+   * position}.
+   */
   private void noteChange(K key, List<V> values, int position) {
     if (isLoaded) {
       keys.change(Dataflow.ANY_KEY);
@@ -151,7 +158,11 @@ public final class Index<K, V> {
     return position;
   }
 
-  /** Names the gap before a position after the previous value, so it survives other changes. */
+  /**
+   * Returns the dataflow key for the gap just before a position in a list. The key is derived from
+   * the preceding value rather than the position, so it is stable when other parts of the list
+   * change.
+   */
   private int gap(K key, List<V> values, int position) {
     int previous = position == 0 ? 1 : System.identityHashCode(values.get(position - 1));
     return key.hashCode() + previous * 0x27D4EB2F;

@@ -4,7 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The items of a relation that its owner changes between two updates. */
+/**
+ * A mutable collection that feeds a {@link Relation}. Its owner adds and removes items, and the
+ * dataflow propagates these changes on its next refresh.
+ */
 public final class Input<T> {
   private final Observers<T> observers = new Observers<>();
   private final Dataflow flow;
@@ -35,7 +38,7 @@ public final class Input<T> {
     observers.tell(item, true);
   }
 
-  /** Removes the instance that was added. */
+  /** Removes an item, which must be the same instance that was added. */
   public void remove(T item) {
     int position = items.size() - 1;
     while (items.get(position) != item) {

@@ -9,8 +9,9 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An immutable set of keys that a computation has read, or whose answers have changed. It stores
- * only their hashes, so a collision can cause a needless computation, but never a missed one.
+ * An immutable set of keys, used both for the keys that a computation read and for the keys whose
+ * values changed. Only hashes are stored, so a collision can cause an unnecessary recomputation,
+ * but never a missed one.
  */
 public final class Lookups {
   /** The empty set. */
@@ -39,7 +40,7 @@ public final class Lookups {
 
   /**
    * Runs a computation, and returns the names that it looked up in a {@link NameIndex} in the
-   * calling thread. They also count for a computation that encloses it.
+   * calling thread. If calls are nested, the names are recorded for the outer call too.
    */
   public static Lookups ofNames(Runnable computation) {
     Set<Integer> enclosing = NAMES.get();
@@ -56,7 +57,7 @@ public final class Lookups {
     return of(hashes.stream().mapToInt(Integer::intValue));
   }
 
-  /** Returns the names whose answers differ between two versions of the same indexes. */
+  /** Returns the names whose lookup results differ between two versions of the same indexes. */
   public static Lookups changedBetween(List<NameIndex<?>> earlier, List<NameIndex<?>> later) {
     IntStream.Builder hashes = IntStream.builder();
     for (int i = 0; i < later.size(); i++) {
@@ -85,7 +86,10 @@ public final class Lookups {
     return false;
   }
 
-  /** Runs code that never runs again for its item, and so must read no index. */
+  /**
+   * Runs a filter condition or key function, and makes any tracked read during it throw. Such code
+   * is not rerun when other data changes, so it may depend only on its item.
+   */
   static boolean withoutReads(BooleanSupplier code) {
     MAY_READ.set(false);
     try {

@@ -10,20 +10,25 @@ import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A map that all scopes of an organisation read. Each read is noted in the thread's {@link
- * Lookups}, also if the name has no value. Its owner fills it once; it is then safe to share.
+ * An organisation-wide map from names to values that records each read, including misses, in the
+ * current thread's {@link Lookups}. It is filled once, and is then safe to share between threads.
  */
 public final class NameIndex<V> {
   private final Map<String, V> values = new HashMap<>();
   private final String label;
   private final Function<V, ?> answerOf;
 
-  /** Creates an empty index. The label tells its names from the names of other indexes. */
+  /**
+   * Creates an empty index. The label distinguishes its names from equal names in other indexes.
+   */
   public NameIndex(String label) {
     this(label, value -> value);
   }
 
-  /** Creates an empty index. {@code answerOf} returns the part of a value that facts depend on. */
+  /**
+   * Creates an empty index that detects changes by comparing only a part of each value. {@code
+   * answerOf} extracts that part, which must include everything that facts depend on.
+   */
   public NameIndex(String label, Function<V, ?> answerOf) {
     this.label = label;
     this.answerOf = answerOf;

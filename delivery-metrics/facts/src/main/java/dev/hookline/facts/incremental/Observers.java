@@ -19,7 +19,10 @@ final class Observers<T> {
     all.forEach(observer -> observer.accept(item, isAdded));
   }
 
-  /** Tells the differences. Returns the next items, in which an equal earlier instance is kept. */
+  /**
+   * Notifies the observers of the items that were removed and added between two lists. Returns a
+   * copy of {@code next} that reuses the instances from {@code previous} for equal items.
+   */
   List<T> replace(List<T> previous, List<T> next) {
     int same = 0;
     while (same < Math.min(previous.size(), next.size())

@@ -13,14 +13,15 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * A changing multiset of values, in no particular order. An item keeps its identity for as long as
- * it stays equal.
+ * An unordered multiset whose changes are propagated to the relations and indexes derived from it.
+ * When a recomputed item equals the old item, the old instance is kept, so observers can compare
+ * items by identity.
  */
 public final class Relation<T> {
 
-  /** Is told of each item that joins or leaves a relation. */
+  /** Receives each item that is added to or removed from a relation. */
   public interface Observer<T> {
-    /** Takes an item. An item that leaves is the same instance that joined. */
+    /** Handles an added or removed item. A removed item is the same instance that was added. */
     void accept(T item, boolean isAdded);
   }
 
@@ -37,7 +38,7 @@ public final class Relation<T> {
     return new Relation<>(flow, observer -> items.forEach(item -> observer.accept(item, true)));
   }
 
-  /** Tells an observer of the current items, and then of each change. */
+  /** Subscribes an observer, which first receives all current items and then every change. */
   public void observe(Observer<T> observer) {
     subscribe.accept(observer);
   }
@@ -61,8 +62,9 @@ public final class Relation<T> {
   }
 
   /**
-   * Returns the results of a rule for each item. The rule runs at once, and again at a refresh if
-   * what it has read has changed. It may read only what was declared earlier.
+   * Returns a relation with the results of applying a rule to each item. The rule runs immediately,
+   * and again on a refresh if something that it read has changed. It may read only relations and
+   * indexes that were created before this call.
    */
   public <R> Relation<R> derive(Function<T, List<R>> rule) {
     Observers<R> observers = new Observers<>();
@@ -72,10 +74,10 @@ public final class Relation<T> {
   }
 
   /**
-   * Returns an action that publishes the results of a rule for each item. Unlike {@link #derive},
-   * nothing runs until the caller runs the action, which it must do in each update before {@link
-   * Dataflow#finish}. The action retracts and publishes again the results that may have changed.
-   * The results themselves are not kept.
+   * Returns an action that applies a rule to each item and publishes the results, without keeping
+   * them in memory. Each later run retracts and republishes only the results that may have changed.
+   * Unlike with {@link #derive}, nothing runs automatically: the caller must run the action in
+   * every update, before {@link Dataflow#finish}.
    *
    * @param publish publishes a result, and returns the action that retracts it
    */
@@ -89,14 +91,14 @@ public final class Relation<T> {
   }
 
   /**
-   * Returns the items by a key of theirs. Items that the order finds equal stay in an order that
-   * depends on their arrival, so no result may depend on it.
+   * Indexes the items by a key, and sorts the items of each key. Items that compare as equal are
+   * ordered by their arrival, so results must not depend on their order.
    */
   public <K> Index<K, T> index(Function<T, K> key, Comparator<? super T> order) {
     return indexEach((item, entries) -> entries.accept(key.apply(item), item), order);
   }
 
-  /** Returns the items by each of several keys. An empty or repeated key is left out. */
+  /** Indexes each item under all of its keys, skipping empty and repeated keys. */
   public Index<String, T> indexAll(Function<T, List<String>> keys, Comparator<? super T> order) {
     return indexEach(
         (item, entries) -> {
@@ -111,8 +113,8 @@ public final class Relation<T> {
   }
 
   /**
-   * Returns an index in which each item has any number of entries. An entry's value is the item or
-   * a part of it.
+   * Builds an index to which each item contributes any number of entries. The value of an entry
+   * must be the item or a part of it.
    */
   public <K, V> Index<K, V> indexEach(
       BiConsumer<T, BiConsumer<K, V>> entriesOf, Comparator<? super V> order) {
@@ -129,7 +131,7 @@ public final class Relation<T> {
                         })));
   }
 
-  /** Returns all items in an order. */
+  /** Returns a supplier of the current items, sorted in the given order. */
   public Supplier<List<T>> sorted(Comparator<? super T> order) {
     Index<String, T> index = index(item -> "", order);
     return () -> index.get("");

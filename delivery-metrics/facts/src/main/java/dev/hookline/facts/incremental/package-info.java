@@ -1,4 +1,7 @@
-/** Incremental computation: a rule runs again only if something that it has read changes. */
+/**
+ * A small framework for incremental computation, which records what each rule reads and reruns the
+ * rule only when that changes.
+ */
 @NullMarked
 package dev.hookline.facts.incremental;
 

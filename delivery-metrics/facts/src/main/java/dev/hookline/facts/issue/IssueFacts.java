@@ -53,7 +53,10 @@ public record IssueFacts(List<IssueFact> issues, List<IssueTransitionFact> trans
         /* isArchived= */ false);
   }
 
-  /** Computes the rows of some issues of a project, with the categories of the whole project. */
+  /**
+   * Computes the rows for a subset of a project's issues, using status categories that were derived
+   * from the whole project.
+   */
   public static IssueFacts compute(
       Catalog catalog,
       String project,
@@ -122,7 +125,8 @@ public record IssueFacts(List<IssueFact> issues, List<IssueTransitionFact> trans
   }
 
   /**
-   * Returns the known values at an issue's creation, by field. On a git host, it starts as open.
+   * Returns the value of each field at the issue's creation, as far as it is known. An issue on a
+   * git host such as GitHub starts with the status "open".
    */
   private static Map<String, Stay> firstStays(Issue issue, List<IssueTransition> transitions) {
     Map<String, Stay> stays = new HashMap<>(Map.of("status", new Stay("open", issue.createdAt())));

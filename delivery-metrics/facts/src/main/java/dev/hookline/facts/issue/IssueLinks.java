@@ -16,7 +16,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the issues that a pull request or a direct commit is for. */
+/** Finds the issues that a pull request or a direct commit refers to. */
 public final class IssueLinks {
 
   /** Matches a key in a branch name, but not the start of a version: {@code bump-core-7.2}. */
@@ -26,14 +26,14 @@ public final class IssueLinks {
   private final RepositoryNames names;
   private final boolean hasProjects;
 
-  /** Takes the organisation's repositories and Jira projects. */
   public IssueLinks(ServiceDirectory directory) {
     this.names = directory.repositoryNames();
     this.hasProjects = names.hasProjects();
   }
 
   /**
-   * Returns the sorted keys, spelled as in the facts about issues: SHOP-12 or acme/shop#12.
+   * Returns the sorted keys of the referenced issues, in the same form as in the issue facts:
+   * SHOP-12 or acme/shop#12.
    *
    * @param repository the newest name of the change's repository
    * @param request null for a direct commit
@@ -64,7 +64,11 @@ public final class IssueLinks {
     }
   }
 
-  /** A key in lower case counts only for a known project, because patch-1 has the same form. */
+  /**
+   * Returns the words in a branch name that look like issue keys. Lower-case words are considered
+   * only if Jira projects are known to check them against, because a name such as patch-1 has the
+   * same form.
+   */
   private List<String> wordsInBranch(String branch) {
     Matcher matcher = KEY_IN_BRANCH.matcher(hasProjects ? branch.toUpperCase(Locale.ROOT) : branch);
     List<String> words = new ArrayList<>();
@@ -74,7 +78,10 @@ public final class IssueLinks {
     return words;
   }
 
-  /** Without events from Jira, each word of the right form is a key, unless it names a standard. */
+  /**
+   * Returns whether a word such as SHOP-12 is an issue key. If any Jira projects are known, it must
+   * belong to one of them. Otherwise every such word counts, except for standards such as UTF-8.
+   */
   private boolean isKey(String word) {
     String project = word.substring(0, Math.max(0, word.lastIndexOf('-')));
     return hasProjects
@@ -82,7 +89,10 @@ public final class IssueLinks {
         : !CatalogDefaults.STANDARDS.contains(project);
   }
 
-  /** GitLab allows shop#12 for another project of the same group. */
+  /**
+   * Expands an issue reference to a full key such as acme/shop#12. Besides #12, this handles
+   * GitLab's short form shop#12 for another project in the same group.
+   */
   private String resolve(String repository, String reference) {
     int hashIndex = reference.indexOf('#');
     if (hashIndex <= 0) {

@@ -12,11 +12,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells whether and when an issue was resolved, and whether its work was done.
+ * Determines whether and when an issue was resolved, and whether its work was done or dropped.
  *
- * <p>The status decides, because a Jira workflow may never set a resolution, keep it when the issue
- * is reopened, or set it again when the issue is closed. A Jira issue is resolved when it enters a
- * done status from another category. The provider's date holds only if that change was not seen.
+ * <p>The status decides rather than Jira's resolution field, because a workflow may never set that
+ * field, keep it when the issue is reopened, or set it again when the issue is closed. A Jira issue
+ * is resolved when it moves into the done category. The provider's resolution date is used only if
+ * that transition was not seen.
  *
  * @param history the issue's changes of status and resolution, oldest first
  */
@@ -25,10 +26,16 @@ record Resolution(Issue issue, List<IssueTransitionFact> history) {
   static final String DONE = "done";
   static final Set<String> CATEGORIES = Set.of("new", "indeterminate", DONE);
 
-  /** Jira reads the clock separately for a change and for the resolution's date. */
+  /**
+   * The tolerance for treating a status change and the resolution date as the same moment. Jira
+   * reads the clock separately for each.
+   */
   private static final Duration CLOCK_TOLERANCE = Duration.ofSeconds(2);
 
-  /** Returns the category of the status. If the category is unknown, a resolution means done. */
+  /**
+   * Returns the category of the issue's status. If the category is unknown, an issue with a
+   * resolution counts as done.
+   */
   String category() {
     boolean hasResolution = !issue.closeReason().isEmpty() || issue.resolvedAt() != null;
     return hasResolution && !CATEGORIES.contains(issue.category()) ? DONE : issue.category();
@@ -53,7 +60,10 @@ record Resolution(Issue issue, List<IssueTransitionFact> history) {
     return isSameTime ? reportedAt : enteredAt;
   }
 
-  /** Returns when the issue entered the done statuses that it is in; null if that was not seen. */
+  /**
+   * Returns when the issue last moved from an open status into the done category; null if that
+   * transition was not seen.
+   */
   private @Nullable Instant doneSince() {
     Instant enteredAt = null;
     for (IssueTransitionFact step : history) {
@@ -71,7 +81,8 @@ record Resolution(Issue issue, List<IssueTransitionFact> history) {
       if (issue.closeReason().equals("duplicate")) {
         return "closed as duplicate";
       }
-      // A status that is excluded, such as Done, does not undo the resolution Cancelled.
+      // Match each word separately, so that an excluded status such as Done does not override a
+      // resolution such as Cancelled.
       boolean isDropped = companyWords().stream().anyMatch(dropped::matches);
       if (issue.closeReason().equals("not_planned") || isDropped) {
         return "closed as not planned";
@@ -83,7 +94,10 @@ record Resolution(Issue issue, List<IssueTransitionFact> history) {
     return issue.isSubtask() ? "sub-task" : null;
   }
 
-  /** Types get renamed, so the name decides only without a level, as in Jira Data Center. */
+  /**
+   * Returns whether the issue is an epic or a higher-level container. Types can be renamed, so the
+   * type's name is used only if there is no hierarchy level, as in Jira Data Center.
+   */
   boolean isEpic() {
     Long level = issue.hierarchyLevel();
     return level == null
@@ -91,7 +105,10 @@ record Resolution(Issue issue, List<IssueTransitionFact> history) {
         : level > 0;
   }
 
-  /** Old Jira servers name no categories, but they take the resolution back. */
+  /**
+   * Returns how often the issue was reopened. Old Jira servers send no status categories, so the
+   * times that the resolution was cleared are counted too, and the higher count is used.
+   */
   long reopenCount() {
     long byStatus =
         history.stream()
@@ -104,7 +121,10 @@ record Resolution(Issue issue, List<IssueTransitionFact> history) {
     return Math.max(byStatus, byResolution);
   }
 
-  /** Only Jira lets a company name its resolutions and statuses. */
+  /**
+   * Returns the names of the issue's resolution and status, for matching against the catalog. The
+   * list is empty except for Jira, the only provider where these names are customisable.
+   */
   private List<String> companyWords() {
     return isJira()
         ? Stream.of(issue.resolution(), issue.status()).filter(word -> !word.isEmpty()).toList()

@@ -13,12 +13,13 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The category of each status of a project. An event names only the category of the status after a
- * change. Nothing else makes the facts of an issue depend on other issues.
+ * Maps each status of a project to its category: new, indeterminate (in progress) or done. An event
+ * includes only the category of the new status, so the map is collected from all issues. This is
+ * the only way in which one issue's facts depend on other issues.
  */
 public record StatusCategories(Map<String, String> byStatus) {
 
-  /** Takes each category from the newest transition that names it. Deleted issues do not count. */
+  /** Builds the map from the newest transition into each status, ignoring deleted issues. */
   public static StatusCategories of(
       Collection<Issue> issues, Collection<IssueTransition> transitions) {
     Set<Long> ids = idsOfExisting(issues);
@@ -31,7 +32,10 @@ public record StatusCategories(Map<String, String> byStatus) {
     return new StatusCategories(byStatus);
   }
 
-  /** Returns whether changed issues, with all their transitions, surely keep these categories. */
+  /**
+   * Returns whether this map is certain to remain valid after the given issues have changed. Pass
+   * all transitions of those issues.
+   */
   public boolean agreeWith(Collection<Issue> issues, Collection<IssueTransition> transitions) {
     Set<Long> ids = idsOfExisting(issues);
     return transitions.stream()
@@ -43,8 +47,9 @@ public record StatusCategories(Map<String, String> byStatus) {
   }
 
   /**
-   * Adds up an issue's stays in progress until its resolution. Returns null if it is open, has no
-   * such stay, or if a move was not seen. Moves within the categories new and done may be missing.
+   * Returns the total seconds that an issue spent in progress before it was resolved. Returns null
+   * if it is still open, was never in progress, or a transition is missing from its history.
+   * Missing transitions within the new or the done category are tolerated.
    */
   @Nullable Long secondsInProgress(
       List<IssueTransition> oldestFirst, @Nullable Instant resolvedAt) {

@@ -1,4 +1,4 @@
-/** Issues and their transitions. */
+/** Computes the facts about issues and their transitions, and links changes to issues. */
 @NullMarked
 package dev.hookline.facts.issue;
 

@@ -1,4 +1,4 @@
-/** Accounts, the persons behind them, and their teams. */
+/** Maps accounts to people, and people to teams. */
 @NullMarked
 package dev.hookline.facts.people;
 

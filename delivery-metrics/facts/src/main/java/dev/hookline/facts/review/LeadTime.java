@@ -8,8 +8,9 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A lead time and its parts, in seconds. A part is null until it has ended, or if it was not seen.
- * The parts end at the deployment at the latest, are never negative, and add up to the total.
+ * The lead time of a change and its phases, in seconds. A phase is null if it has not ended yet or
+ * was not observed. Phases are cut off at the deployment, are never negative, and add up to the
+ * total.
  *
  * @param codingSeconds before the merge, while the change was not ready for review
  * @param pickupSeconds while the change was ready, until the first review or else the merge
@@ -31,8 +32,8 @@ public record LeadTime(
   }
 
   /**
-   * Returns the lead time of a direct commit, which waits for no review. A clone does not tell when
-   * a commit was pushed, so such a commit has a total and no parts.
+   * Returns the lead time of a direct commit, which has no review phases. A commit from a clone has
+   * only a total, because a clone does not record when it was pushed.
    */
   public static LeadTime ofCommit(Change change, @Nullable Instant deployedAt) {
     Instant pushedAt = change.mergedAt();
@@ -48,7 +49,10 @@ public record LeadTime(
     return ofMerged(startedAt, end, 0, 0, new Working(0L, 0L), deployedAt);
   }
 
-  /** Returns the lead time of a pull request. It starts at the creation at the latest. */
+  /**
+   * Returns the lead time of a pull request, which starts at its first commit or its creation,
+   * whichever is earlier.
+   */
   public static LeadTime ofRequest(
       PullRequestHistory request,
       @Nullable Instant firstCommitAt,

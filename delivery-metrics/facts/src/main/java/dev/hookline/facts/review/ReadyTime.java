@@ -9,21 +9,25 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The spans in which a pull request was open and not a draft. */
+/** The periods in which a pull request was ready for review, meaning open and not a draft. */
 public final class ReadyTime {
   private record Span(Instant from, Instant until) {}
 
   private final List<Span> spans = new ArrayList<>();
   private final boolean isStartKnown;
 
-  /** Follows the states of a pull request from its creation to its end. */
+  /**
+   * Derives the periods from the states of a pull request between its creation and its merge or
+   * close.
+   */
   public ReadyTime(PullRequestHistory request) {
     Instant end = request.end();
     Instant since = Timeline.min(request.latest().createdAt(), end);
     boolean isReady = !wasOpenedAsDraft(request);
     isStartKnown = !isReady || wasOpeningSeen(request);
     for (PullRequestChange state : request.states()) {
-      // The end of a draft is dated by the last change of the pull request, which may be later.
+      // Clamp the time, because leaving the draft state is dated by the pull request's last update,
+      // which may be later.
       Instant at = Timeline.max(since, Timeline.min(state.at(), end));
       boolean isNowReady = state.state().equals("open") && !state.draft();
       if (isReady != isNowReady) {
@@ -41,7 +45,10 @@ public final class ReadyTime {
     }
   }
 
-  /** Returns false if the pull request was ready, and perhaps reviewed, before its first event. */
+  /**
+   * Returns whether it is known when the pull request became ready. This is false if it was already
+   * ready, and perhaps reviewed, before the first event that Hookline received.
+   */
   boolean isStartKnown() {
     return isStartKnown;
   }

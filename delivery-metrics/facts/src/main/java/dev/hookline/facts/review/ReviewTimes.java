@@ -9,7 +9,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The reviews of a pull request by other humans, up to its merge or close.
+ * The times and the number of a pull request's reviews, counting only those by humans other than
+ * the author, up to the merge or close.
  *
  * @param firstReviewAt the first review or comment while the pull request was ready
  * @param reviews the number of reviews, without comments
@@ -18,8 +19,9 @@ public record ReviewTimes(
     ReadyTime ready, @Nullable Instant firstReviewAt, @Nullable Instant approvedAt, long reviews) {
 
   /**
-   * Returns whether a review is by a human who belongs to the project and is not the author. A
-   * member of a known team belongs to the project, whatever the provider says.
+   * Returns whether a review counts for the metrics, which requires a human reviewer who is neither
+   * the author nor an outsider. A member of a known team is never an outsider, whatever the
+   * provider reports.
    */
   public static boolean counts(Review review, People people) {
     if (review.deleted()
@@ -48,7 +50,8 @@ public record ReviewTimes(
     Instant approvedAt = null;
     long count = 0;
     for (Review review : reviews) {
-      // A time of receipt may be after the merge, although the review was given before it.
+      // If a review is dated by the receipt of its webhook, it can appear to follow the merge
+      // although it preceded it.
       Instant at =
           review.precedesClose()
               ? Timeline.min(review.submittedAt(), request.end())

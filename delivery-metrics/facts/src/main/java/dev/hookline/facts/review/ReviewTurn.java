@@ -19,15 +19,16 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who must act next on a pull request that is open, ready and not approved.
+ * Whose turn it is to act on a pull request that is open, ready for review and not approved.
  *
- * <p>The reviewers begin. A review or comment that does not approve passes the turn to the author.
- * A push or a request for a review passes it back. So does a reply, unless changes are requested.
+ * <p>It is the reviewers' turn first. A review or comment that does not approve passes the turn to
+ * the author. A push or a review request passes it back, and so does a reply by the author unless a
+ * reviewer has requested changes.
  *
- * @param nextActor author or reviewers; null for any other pull request
+ * @param nextActor author or reviewers; null if the pull request waits for nobody
  * @param waitingSince when that turn began
  * @param lastActivityAt the last update, review or comment
- * @param requestedReviewerLogins who is asked for a review, and has not given it since
+ * @param requestedReviewerLogins the requested reviewers who have not reviewed since the request
  * @param knowsRequests false if no event lists the requested reviewers and teams
  */
 public record ReviewTurn(
@@ -45,7 +46,7 @@ public record ReviewTurn(
   private static final String AUTHOR = "author";
   private static final String REVIEWERS = "reviewers";
 
-  /** Follows the states of a pull request, and all its reviews and comments. */
+  /** Determines the current turn by replaying a pull request's states, reviews and comments. */
   public static ReviewTurn of(
       PullRequestHistory request, ReadyTime ready, List<Review> reviews, People people) {
     Instant since = ready.readySince();
@@ -96,7 +97,11 @@ public record ReviewTurn(
         participants.knowsRequests());
   }
 
-  /** An approval may have been missed, so only a request for a review or for changes tells. */
+  /**
+   * Returns the time of the first review request or request for changes, or null. It is used for a
+   * pull request whose opening was not seen: an approval may have been missed too, so only these
+   * events prove that it is still waiting.
+   */
   private static @Nullable Instant firstSignOfWaiting(
       PullRequestHistory request, List<Review> reviews, People people) {
     return Stream.concat(
@@ -111,7 +116,7 @@ public record ReviewTurn(
         .orElse(null);
   }
 
-  /** Returns the times of the pushes, and of the requests for a review. */
+  /** Returns the times at which a push or a review request passed the turn to the reviewers. */
   private static NavigableMap<Instant, String> turnsOfReviewers(List<PullRequestChange> states) {
     NavigableMap<Instant, String> turns = new TreeMap<>();
     for (int i = 1; i < states.size(); i++) {
@@ -124,7 +129,11 @@ public record ReviewTurn(
     return turns;
   }
 
-  /** A review ends its request, but only the next event of the pull request lists that. */
+  /**
+   * Returns the requested reviewers who have not reviewed yet. The provider's list is only updated
+   * by the next pull request event, so anyone who reviewed after the last such event is removed
+   * here.
+   */
   private static List<String> stillRequested(
       PullRequestHistory request, List<Review> reviews, People people) {
     List<String> logins =

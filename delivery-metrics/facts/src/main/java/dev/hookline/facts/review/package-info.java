@@ -1,4 +1,4 @@
-/** How long a pull request waited for its review, and the parts of a lead time. */
+/** Computes the review times of pull requests and the phases of the lead time. */
 @NullMarked
 package dev.hookline.facts.review;
 

@@ -5,13 +5,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A deployment with what went wrong after it: a row of {@code fact_deployments}.
+ * A deployment and its outcome: a row of {@code fact_deployments}.
  *
  * @param service service, as in the catalog; otherwise the name of the repository
  * @param deploymentId the provider's id of the deployment, workflow run or release
  * @param sha deployed commit; null if unknown
  * @param isShaGuessed whether a rollback workflow is only assumed to have restored that commit
- * @param isRepositoryGuessed whether only the reported commit tells the repository
+ * @param isRepositoryGuessed whether the repository was inferred from the reported commit hash
  * @param counted whether the DORA metrics count the deployment
  * @param whyNot the reason if they do not
  * @param correction reason of the catalog's correction of the deployment or its rollout; null if

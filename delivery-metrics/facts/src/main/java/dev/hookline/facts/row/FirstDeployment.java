@@ -7,7 +7,8 @@ import org.jspecify.annotations.Nullable;
  * The columns of the first successful production deployment that contains a change. They are null
  * until the change is deployed.
  *
- * @param linkMethod how the deployment was found: commit, or time if a guess led to it
+ * @param linkMethod how the deployment was found: "commit" if the commit graph proves the link, or
+ *     "time" if the link depends on a guess
  */
 public record FirstDeployment(
     @Nullable String service,

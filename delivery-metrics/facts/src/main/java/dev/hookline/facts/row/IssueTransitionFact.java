@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  *     if unknown
  * @param toCategory category of the status after
  * @param fromSeconds staySeconds, but 0 if the start was not seen
- * @param staySeconds how long it had the value before; null if the start was not seen
+ * @param staySeconds how long the issue had the previous value; null if the start was not seen
  */
 public record IssueTransitionFact(
     String org,

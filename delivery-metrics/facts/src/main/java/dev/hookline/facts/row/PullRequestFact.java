@@ -63,7 +63,7 @@ public record PullRequestFact(
    *
    * @param state open, merged or closed
    * @param firstCommitAt when its first commit was written; null if no push reported it
-   * @param isMergeGuessed whether only the subject of a commit says that it was merged
+   * @param isMergeGuessed whether the merge was guessed from a commit's subject
    * @param closedAt when it was merged or closed
    */
   public record Lifecycle(

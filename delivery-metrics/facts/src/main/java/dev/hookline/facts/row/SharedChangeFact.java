@@ -6,11 +6,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A change as one of its further services sees it: a row of {@code fact_shared_changes}. The {@link
- * ChangeFact} stands for the organisation, and for the service that deployed the change first.
+ * The deployment and lead time of a change for one additional service: a row of {@code
+ * fact_shared_changes}. If a change belongs to several services, its {@link ChangeFact} covers the
+ * service that deployed it first, and each other service gets one of these rows.
  *
  * @param teams the one team that the change counts for, or none
- * @param deployment the first deployment of the further service; it always names that service
+ * @param deployment the additional service's first deployment of the change; its {@code service} is
+ *     set even if the change is not deployed yet
  * @param leadTime up to that deployment
  * @param counted whether the lead time of that service counts the change
  * @param whyNot the reason if it does not

@@ -1,4 +1,4 @@
-/** The facts: one record for each table. */
+/** The rows that the delivery rules produce, with one record type for each fact table. */
 @NullMarked
 package dev.hookline.facts.row;
 

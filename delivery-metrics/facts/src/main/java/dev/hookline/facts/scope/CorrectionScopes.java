@@ -32,11 +32,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Decides what a single {@link ScopeRouter scope} cannot know about the catalog's corrections.
+ * Resolves the catalog's corrections across all {@link ScopeRouter scopes} of an organisation.
  *
- * <p>Two repositories can both have a tag v1.2.0, and neither scope sees the other's tag. So a
- * correction is dropped here if its name occurs in several scopes. An incident may also be caused
- * by a deployment of another scope. The incident then moves to that scope.
+ * <p>A single scope cannot detect that a name is ambiguous, for example when two repositories both
+ * have a tag v1.2.0, so this class drops corrections whose name occurs in several scopes. If a
+ * correction attributes an incident to a deployment in another scope, this class moves the incident
+ * to that scope.
  */
 final class CorrectionScopes {
 
@@ -48,10 +49,10 @@ final class CorrectionScopes {
   private final List<Correction> unambiguous = new ArrayList<>();
 
   /**
-   * Looks up the names of the corrections.
+   * Matches each correction to the incidents and deployments that it names.
    *
-   * @param objects the organisation's incidents and reports, and each other object whose id is the
-   *     name of a corrected deployment. Further objects are ignored.
+   * @param objects the organisation's incidents and reports, and every other object whose id a
+   *     correction names as a deployment. Unrelated objects are ignored.
    */
   CorrectionScopes(ServiceDirectory directory, Collection<ModelObject> objects) {
     this.catalog = directory.catalog();
@@ -66,23 +67,27 @@ final class CorrectionScopes {
     catalog.corrections().forEach(this::resolve);
   }
 
-  /** Returns the corrections with which each scope is computed. */
+  /** Returns the corrections that are not ambiguous. The same list is passed to every scope. */
   List<Correction> unambiguous() {
     return List.copyOf(unambiguous);
   }
 
-  /** Returns the scope of an object: its {@link #homeOf home}, unless a correction moves it. */
+  /**
+   * Returns the scope that a correction moves an object to, or else its {@link #homeOf home scope}.
+   */
   String scopeOf(ModelObject object) {
     String correctedScope = correctedScopes.get(object);
     return correctedScope != null ? correctedScope : homeOf(object, directory);
   }
 
-  /** Returns the incidents whose scope a correction decides, each with that scope. */
+  /** Returns the incidents that a correction assigns to a scope, each mapped to that scope. */
   Map<ModelObject, String> moves() {
     return correctedScopes;
   }
 
-  /** Returns the scope of an incident, a report or an object of a repository, by the rules. */
+  /**
+   * Returns an object's home scope, which is the scope that it belongs to if no correction applies.
+   */
   static String homeOf(ModelObject object, ServiceDirectory directory) {
     if (object instanceof Issue issue) {
       return Suspects.ofIssue(issue, directory).scope();
@@ -99,7 +104,10 @@ final class CorrectionScopes {
     return directory.scopeOf(RepositoryKey.of(object).text());
   }
 
-  /** Returns a test for the objects that a correction may name, whatever is renamed later. */
+  /**
+   * Returns a predicate that accepts every object that a correction might refer to. It ignores
+   * repository names, so it stays valid when a repository is renamed.
+   */
   static Predicate<ModelObject> candidates(Catalog catalog) {
     Set<String> endings =
         catalog.corrections().stream()
@@ -174,7 +182,10 @@ final class CorrectionScopes {
         .flatMap(id -> Correction.namesOfDeployment(object.origin().source(), id).stream());
   }
 
-  /** Returns the ids that an object has if a rule makes a deployment of it. */
+  /**
+   * Returns the deployment ids that an object would have if a catalog rule turned it into a
+   * deployment.
+   */
   private static List<String> deploymentIds(ModelObject object) {
     if (object instanceof DeploymentReport report && !report.status().equals("void")) {
       return List.of(report.id());
@@ -192,7 +203,10 @@ final class CorrectionScopes {
     return List.of();
   }
 
-  /** Returns whether the catalog's rules may make a deployment of an object with such ids. */
+  /**
+   * Returns whether a catalog rule may turn an object into a deployment. The object must have
+   * {@link #deploymentIds deployment ids}.
+   */
   private boolean isDeployment(ModelObject object) {
     if (object instanceof DeploymentStatus) {
       return hasRule(object, rule -> rule.by() == By.DEPLOYMENT_STATUS);

@@ -1,4 +1,7 @@
-/** Splits an organisation into delivery scopes, and finds the scopes that a change affects. */
+/**
+ * Splits an organisation into scopes, whose facts are computed independently, and finds the scopes
+ * that changed objects affect.
+ */
 @NullMarked
 package dev.hookline.facts.scope;
 

@@ -31,7 +31,9 @@ import org.eclipse.jgit.revwalk.RevCommit;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Compares the links that an imported clone gives with those of {@code git tag --contains}. */
+/**
+ * Compares the links computed from an imported clone with the output of {@code git tag --contains}.
+ */
 @org.junit.jupiter.api.Tag("bulk")
 class CloneOracleTest {
 

@@ -29,7 +29,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** After each webhook, the rows of a continued computation equal those of a new computation. */
+/**
+ * Checks that after each webhook, the incrementally updated rows equal those computed from scratch.
+ */
 @Tag("bulk")
 class DeliveryComputationTest {
   private static final int SEEDS = Integer.getInteger("seeds", 1);
@@ -65,7 +67,7 @@ class DeliveryComputationTest {
     }
   }
 
-  /** Objects also contradict each other, are replaced and disappear. */
+  /** Uses histories in which objects contradict each other, are replaced and disappear. */
   @Test
   void followsATangledHistory() {
     for (int seed = 0; seed < 15 * SEEDS; seed++) {
@@ -128,7 +130,10 @@ class DeliveryComputationTest {
     increments.check(history.objects());
   }
 
-  /** Most objects arrive in order. Some are late, also without the others of their webhook. */
+  /**
+   * Feeds the objects to an incremental computation and checks its rows. About one object in ten is
+   * delayed, independently of the other objects from its webhook.
+   */
   private static void follow(Catalog catalog, List<Delivery> deliveries, Random random) {
     List<ModelObject> objects = TestObjects.everyVersion(TestObjects.ORG, deliveries);
     for (int i = objects.size() - 1; i >= 0; i--) {

@@ -16,7 +16,10 @@ import org.eclipse.jgit.lib.ObjectId;
 import org.eclipse.jgit.revwalk.RevCommit;
 import org.jspecify.annotations.Nullable;
 
-/** Hosts a repository: moves its refs, and derives GitHub's webhooks from what git says. */
+/**
+ * Simulates GitHub for one repository: it moves the refs, and derives the webhooks from the git
+ * history.
+ */
 final class GitHub {
 
   private final GitRepository git;
@@ -63,7 +66,7 @@ final class GitHub {
     send("push", body, at);
   }
 
-  /** Reports a pull request's state. Its base must still be where it was before any merge. */
+  /** Sends a pull request webhook. For a merge, call it before moving the base branch. */
   void pullRequest(String action, Topic topic, Instant at) throws IOException {
     git.update("refs/pull/" + topic.number + "/head", topic.head);
     RevCommit merge = topic.mergeCommit;

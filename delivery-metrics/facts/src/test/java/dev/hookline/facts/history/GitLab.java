@@ -13,8 +13,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Tells a history again as GitLab's webhooks, which say less than GitHub's. A push does not mark a
- * force push, and lists at most 20 commits. A rebase on merge names no merge commit.
+ * Converts a history to GitLab's webhooks, which carry less information than GitHub's. A push has
+ * no force flag and lists at most 20 commits, and a rebase on merge names no merge commit.
  */
 final class GitLab {
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -24,8 +24,8 @@ final class GitLab {
   private GitLab() {}
 
   static List<Delivery> deliveriesOf(RandomHistory history) throws IOException {
-    // The copies of a fork's commits are only guessed, which a story shows. The docs list that
-    // limit.
+    // Forks are left out, because their rebased commits can only be guessed. A story tests that
+    // documented limit.
     Set<Long> rebased =
         history.oracle().mergedTopics().stream()
             .filter(topic -> topic.isRebasedOnMerge && !topic.isFork)

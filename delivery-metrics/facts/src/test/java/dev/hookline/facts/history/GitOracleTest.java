@@ -35,14 +35,17 @@ import org.eclipse.jgit.revwalk.RevCommit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Compares the links that webhooks give with git's, in random histories. */
+/** Compares the links computed from webhooks with git's real ancestry, for random histories. */
 @Tag("bulk")
 class GitOracleTest {
 
   private static final int STEPS = 120;
   private static final Catalog BY_TAG = TestCatalogs.parse("deployments: [{by: tag}]");
 
-  /** Counts of the links of pull requests. A pull request that is wrongly not deployed differs. */
+  /**
+   * Statistics about the links of pull requests. A pull request that is wrongly shown as not
+   * deployed counts as differing from git.
+   */
   private static final class Counts {
     int byCommit;
     int byTime;
@@ -139,7 +142,10 @@ class GitOracleTest {
         .containsExactlyInAnyOrderElementsOf(live);
   }
 
-  /** Asserts that each link by commit leads to a deployment that has the change, and counts. */
+  /**
+   * Asserts that each certain link points to a deployment that really contains the change, and
+   * updates the statistics.
+   */
   private void check(Oracle oracle, int seed, String input, List<ChangeFact> pullRequests) {
     Counts count = countsOf(input);
     for (ChangeFact row : pullRequests) {
@@ -181,8 +187,9 @@ class GitOracleTest {
   }
 
   /**
-   * Adds the real parents behind each deployment with a guessed link, back to the merge of its
-   * oldest such change. Repeats that until no new deployment has a guessed link.
+   * Simulates the worker's fetching of real parents. For each deployment with a guessed link, it
+   * adds the parents back to the merge of the oldest change with such a link, and repeats until no
+   * further deployment has a guessed link.
    */
   private static List<ChangeFact> fetchAsTheWorker(
       RandomHistory history, List<ModelObject> webhooks) {

@@ -34,7 +34,7 @@ final class GitRepository {
   private final Map<ObjectId, SortedSet<String>> filesByCommit = new HashMap<>();
   private final Map<ObjectId, RevCommit> commits = new LinkedHashMap<>();
 
-  /** One walk for all, because it keeps the commits that it has parsed. */
+  /** A single shared walk, which caches the commits that it has parsed. */
   private final RevWalk walk;
 
   GitRepository(Repository repository) {

@@ -10,7 +10,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** A sender can claim any graph. None may hang the computation or overflow its stack. */
+/**
+ * Checks that no commit graph that a sender might claim can hang the computation or overflow its
+ * stack.
+ */
 @Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Tag("bulk")
 class MalformedGraphTest {

@@ -14,8 +14,9 @@ import org.eclipse.jgit.lib.ObjectId;
 import org.eclipse.jgit.revwalk.RevCommit;
 
 /**
- * Knows which deployments have a pull request: those that contain its merge commit, its head or a
- * copy. It reads git's ancestry and the notes of what was done, but no webhook and no message.
+ * Provides the expected deployments of each pull request: those that contain its merge commit, its
+ * head or a copy. It uses only git's ancestry and the generator's own records, never webhooks or
+ * commit messages.
  */
 final class Oracle {
 
@@ -26,7 +27,10 @@ final class Oracle {
   private final List<Topic> merged = new ArrayList<>();
   private final Map<ObjectId, Long> numberByPick = new HashMap<>();
 
-  /** After a squash or rebase, the merge commit has the work of a head that is not its parent. */
+  /**
+   * The pull request's head for each merge commit. After a squash or rebase, the merge commit
+   * contains the head's work without descending from it.
+   */
   private final Map<ObjectId, ObjectId> headByMergeCommit = new HashMap<>();
 
   private final List<RevCommit> deployments = new ArrayList<>();

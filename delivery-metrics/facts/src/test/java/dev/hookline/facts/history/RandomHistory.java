@@ -14,7 +14,8 @@ import org.eclipse.jgit.lib.Repository;
 import org.eclipse.jgit.revwalk.RevCommit;
 
 /**
- * A team's random work in a real git repository, with GitHub's webhooks and the true links.
+ * Generates random work of a team in a real git repository, together with GitHub's webhooks and the
+ * expected links.
  *
  * <p>The team merges, squashes and rebases pull requests, also from forks and in stacks. It commits
  * to the default branch, force-pushes topics, and deploys tags. It deploys hotfix branches that
@@ -22,7 +23,7 @@ import org.eclipse.jgit.revwalk.RevCommit;
  * commits.
  *
  * <p>It never force-pushes or cherry-picks a branch that has another pull request, or that was
- * deployed. No webhook tells whether the copy has the same changes.
+ * deployed. In those cases, webhooks would not show whether the copy has the same changes.
  */
 public final class RandomHistory {
 
@@ -96,8 +97,8 @@ public final class RandomHistory {
   }
 
   /**
-   * Tells the oracle of the open pull requests whose head has reached their base, as by a later
-   * hotfix. No event reports these merges. Returns their numbers.
+   * Tells the oracle about open pull requests whose head has reached their base without a merge
+   * event, for example through a later hotfix, and returns their numbers.
    */
   List<Long> noteUnreportedMerges() throws IOException {
     List<Long> numbers = new ArrayList<>();
@@ -182,7 +183,7 @@ public final class RandomHistory {
     deploy(topic.head);
   }
 
-  /** Merges one head by two pull requests. It starts at a commit that both branches have. */
+  /** Merges one fix, cut from a common ancestor, into both main and the release branch. */
   private void mergeIntoBothBranches() throws IOException {
     boolean isFork = random.nextBoolean();
     Topic toMain = new Topic(++lastNumber, isFork, now.plusSeconds(3600), MAIN, releaseStart);

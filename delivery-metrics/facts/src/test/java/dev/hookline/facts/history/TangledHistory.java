@@ -26,8 +26,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Makes objects from so few hashes, names and times that they often collide and contradict each
- * other. The seed also decides how orderly the history is.
+ * Generates objects from such a small pool of hashes, names and times that they often collide and
+ * contradict each other. The seed also decides how orderly the history is.
  */
 final class TangledHistory extends TangledValues {
 

@@ -12,7 +12,7 @@ abstract class TangledValues {
   final String source;
   final int hashes;
 
-  /** One choice in so many contradicts the earlier events. */
+  /** On average, one in this many random choices contradicts the earlier events. */
   final int oddity;
 
   Instant now = Instant.parse("2026-03-02T00:00:00Z");
@@ -53,7 +53,10 @@ abstract class TangledValues {
     return hash(Math.max(0, commits - random.nextInt(8)));
   }
 
-  /** Of each three hashes, two have the same abbreviation. */
+  /**
+   * Returns the hash for a commit number. Two out of every three hashes share their abbreviation
+   * with each other.
+   */
   String hash(int commit) {
     return "a%06x%033x".formatted(commit % hashes * 2 / 3, commit % hashes);
   }

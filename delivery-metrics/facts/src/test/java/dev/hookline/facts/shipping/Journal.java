@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.Random;
 import java.util.function.Predicate;
 
-/** The clock and the random numbers of one history, its webhooks, and what really happened. */
+/**
+ * The shared state of one simulated history: its clock, its random numbers, its webhooks and the
+ * record of what really happened.
+ */
 final class Journal {
 
   private record Landed(Revision commit, String title, boolean isNewWork) {}
@@ -53,7 +56,7 @@ final class Journal {
   }
 
   /**
-   * Notes a change. Promotions, backports and manifests are no new work.
+   * Records a merged or pushed change. Promotions, backports and manifest changes are not new work.
    *
    * @param commit what its merge or push made
    */
@@ -61,7 +64,10 @@ final class Journal {
     landed.add(new Landed(commit, title, isNewWork));
   }
 
-  /** Notes that a version of a service, which is built from some paths, is live from now on. */
+  /**
+   * Records that a version of a service goes live now. {@code isBuiltFrom} selects the paths that
+   * belong to the service.
+   */
   void goLive(Revision version, Predicate<String> isBuiltFrom) {
     rollouts.add(new Shipped.Rollout(now, false));
     versions.add(new Live(version, isBuiltFrom, now));

@@ -162,7 +162,7 @@ final class Routines {
     return DEFAULT_CATALOG;
   }
 
-  /** Opens some pull requests and merges at least one. The others stay open over deployments. */
+  /** Opens some pull requests and merges at least one. The others stay open across deployments. */
   private void work(String... paths) {
     for (int left = journal.randomInt(3); left >= 0; left--) {
       journal.advanceClock(MAX_PAUSE_MINUTES);

@@ -17,7 +17,7 @@ public record Shipped(
     String catalog, List<Webhook> webhooks, List<Change> changes, List<Rollout> rollouts) {
 
   /**
-   * The right answer for a change.
+   * The expected result for a change.
    *
    * @param sha the commit that its merge or push made
    * @param deployedAt when it first reached production; null if it did not

@@ -131,7 +131,10 @@ final class TrackedRepository {
     unpushed.clear();
   }
 
-  /** The pull request has no body, so the rules must find trailers in the commits. */
+  /**
+   * Opens a pull request without a description, so that the rules must find trailers in the
+   * commits.
+   */
   private OpenPullRequest open(String branch, String base, String message) {
     String title = message.lines().findFirst().orElseThrow();
     SimulatedPullRequest simulated =

@@ -1,9 +1,9 @@
 /**
- * The ways in which teams ship, each with its right answer. Start at {@link
+ * Simulates the ways in which teams ship, and provides the expected results. Start at {@link
  * dev.hookline.facts.shipping.Way}.
  *
- * <p>The answer comes from a model of git in which a commit knows the changes that its files hold.
- * It uses nothing of the delivery rules, which see only the webhooks.
+ * <p>The expected results come from a model of git in which a commit knows the changes that its
+ * files hold. It uses nothing of the delivery rules, which see only the webhooks.
  */
 @NullMarked
 package dev.hookline.facts.shipping;

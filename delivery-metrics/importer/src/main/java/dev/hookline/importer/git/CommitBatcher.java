@@ -3,7 +3,7 @@ package dev.hookline.importer.git;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Cuts a list into the batches that become events. */
+/** Splits a list of commits into batches, each of which is sent as one event. */
 final class CommitBatcher {
 
   static final int MAX_SIZE = 512;
@@ -11,8 +11,9 @@ final class CommitBatcher {
   private CommitBatcher() {}
 
   /**
-   * Cuts into batches of 512, and the rest into batches of 64, 8 and 1. If a list only grows, each
-   * element is in at most four different batches, however often the list is cut and sent.
+   * Splits a list into batches of 512, and the remainder into batches of 64, 8 and 1. If a list
+   * only grows at its end, each element therefore appears in at most four different batches,
+   * however often the list is imported.
    */
   static <T> List<List<T>> of(List<T> list) {
     List<List<T>> batches = new ArrayList<>();

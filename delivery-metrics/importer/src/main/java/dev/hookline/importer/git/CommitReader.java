@@ -32,24 +32,31 @@ import org.eclipse.jgit.treewalk.filter.TreeFilter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads commits as they are stored. A RevWalk hides the parents at the boundary of a shallow clone,
- * and those commits would stay roots after the clone was deepened.
+ * Reads commits directly from a repository's object database. It does not use a RevWalk, which
+ * hides the parents at the boundary of a shallow clone, so that those commits would remain root
+ * commits in Hookline after the clone was deepened.
  */
 final class CommitReader implements AutoCloseable {
 
-  /** In chars. A longer message keeps its start and its end, because trailers come last. */
+  /**
+   * Maximum length of a commit message, in chars. A longer message is cut in the middle, because
+   * trailers are at the end.
+   */
   private static final int MAX_MESSAGE_LENGTH = 4_000;
 
   private static final int MAX_NAME_LENGTH = 254;
   private static final int MAX_LARGE_COMMIT_BYTES = 1 << 20;
   private static final int MAX_ANCESTORS_FOR_TIME = 100;
 
-  /** A commit starts with a line for its tree, and then has one for each parent. */
+  /**
+   * The length of the {@code tree} line that starts a raw commit. The {@code parent} lines follow
+   * it.
+   */
   private static final int TREE_LINE = "tree \n".length() + Constants.OBJECT_ID_STRING_LENGTH;
 
   private static final int PARENT_LINE = "parent \n".length() + Constants.OBJECT_ID_STRING_LENGTH;
 
-  /** Earlier times come from clocks that were never set. */
+  /** The earliest plausible commit time. Earlier times come from clocks that were never set. */
   private static final Instant MIN_TIME = Instant.parse("1971-01-01T00:00:00Z");
 
   private final Instant maxTime = Instant.now().plus(Duration.ofDays(1));
@@ -84,7 +91,7 @@ final class CommitReader implements AutoCloseable {
     return order;
   }
 
-  /** Returns the commit as an element of an event. */
+  /** Returns the commit as JSON, in the form of an element of an event's {@code commits} array. */
   ObjectNode read(ObjectId id, boolean onDefaultBranch) throws IOException {
     byte[] bytes = bytes(id);
     RevCommit commit = RevCommit.parse(bytes);
@@ -113,8 +120,8 @@ final class CommitReader implements AutoCloseable {
   }
 
   /**
-   * Returns the commit time. If it is implausible, returns the time of a near ancestor, or else
-   * 1970.
+   * Returns the commit time. If the commit has no plausible time, returns that of the nearest
+   * first-parent ancestor that has one, or else the epoch.
    */
   private Instant committedAt(RevCommit commit) throws IOException {
     RevCommit current = commit;
@@ -188,7 +195,10 @@ final class CommitReader implements AutoCloseable {
     return parents;
   }
 
-  /** Shortens a long message, at line breaks if possible: an erasure would not find half a name. */
+  /**
+   * Cuts the middle out of a long message. It cuts at line breaks if possible, because an erasure
+   * would not find a name that was cut in half.
+   */
   private static String shorten(String message) {
     if (message.length() <= MAX_MESSAGE_LENGTH) {
       return message;

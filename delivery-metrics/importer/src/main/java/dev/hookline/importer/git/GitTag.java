@@ -19,9 +19,10 @@ import org.eclipse.jgit.revwalk.RevTag;
 import org.eclipse.jgit.revwalk.RevWalk;
 
 /**
- * A tag of a commit.
+ * A git tag that points to a commit.
  *
- * @param at the tagger's time, but not before the commit's; the commit's for a lightweight tag
+ * @param at for an annotated tag, the tagger's time, but no earlier than the commit time; for a
+ *     lightweight tag, the commit time
  */
 record GitTag(String name, ObjectId commit, Instant at, boolean isAnnotated) {
 

@@ -12,18 +12,24 @@ import java.util.regex.Pattern;
 /**
  * Identifies a repository that is imported from a clone.
  *
- * @param id positive, and the same for every form of its URL
- * @param name the path of its URL, such as {@code acme/shop}
+ * @param id a positive number that is the same for every form of the repository's URL
+ * @param name the path of the URL, such as {@code acme/shop}
  */
 public record RepositoryIdentity(long id, String name) {
 
-  /** A password may hold any character, so the host follows the last at sign. */
+  /**
+   * Matches a URL with a scheme. The host starts after the last at sign, because a password may
+   * contain any character.
+   */
   private static final Pattern URL =
       Pattern.compile("(?i)(?!file:)[a-z+]+://(?:.*@)?+([^/:]+|\\[[^/]+])(?::\\d*)?/+([^?#]+).*");
 
   private static final Pattern SCP = Pattern.compile("(?:[^/]*@)?([^/:@]{2,}):/?([^@]+)");
 
-  /** Parses a URL, also in the form of scp; empty for a local path. */
+  /**
+   * Parses a remote URL, which may have the scp form {@code host:path}. Returns empty for a local
+   * path.
+   */
   static Optional<RepositoryIdentity> parse(String url) {
     Matcher parts = (url.contains("://") ? URL : SCP).matcher(url.strip());
     if (!parts.matches()) {
@@ -33,7 +39,10 @@ public record RepositoryIdentity(long id, String name) {
     return Optional.of(of((parts.group(1) + "/" + path).toLowerCase(Locale.ROOT), path));
   }
 
-  /** Derives the id from a hash. It has 52 bits, so that JavaScript reads it exactly. */
+  /**
+   * Creates an identity whose id is a 52-bit hash of {@code identity}, so that JavaScript can
+   * represent it exactly.
+   */
   static RepositoryIdentity of(String identity, String name) {
     return new RepositoryIdentity(
         1 + HexFormat.fromHexDigitsToLong(ContentHash.of(identity.getBytes(UTF_8)), 0, 13), name);

@@ -12,8 +12,8 @@ import java.util.Set;
 import org.eclipse.jgit.lib.ObjectId;
 
 /**
- * What earlier imports of a repository have stored. It reads the objects, whose hashes outlast an
- * erasure and the retention of payloads.
+ * The commits, tags and branch tip that earlier imports of a clone have stored. They are read from
+ * the object tables, where the commit hashes survive both an erasure and the expiry of payloads.
  */
 public final class StoredHistory {
 
@@ -36,7 +36,7 @@ public final class StoredHistory {
 
   private record Tag(String name, String sha, String second) {}
 
-  /** Whether each commit is stored as being on the default branch. */
+  /** The stored commits by hash. The value tells whether the commit is on the default branch. */
   private final Map<String, Boolean> commits = new HashMap<>();
 
   /** The names of tags, by commit and epoch second. */

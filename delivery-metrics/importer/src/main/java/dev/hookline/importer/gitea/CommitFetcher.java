@@ -25,14 +25,15 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Fetches all commits of each truncated or seemingly forced push with their parents, and sends them
- * through the gateway as one event.
+ * Completes Gitea's push webhooks. For each push whose commit list is truncated, or that looks like
+ * a force push, it fetches all commits with their parents and sends them to the gateway as one
+ * event.
  *
- * <p>The stored event is the only state. After a kill, a push whose event is not stored yet is
- * fetched again under the same event id.
+ * <p>The stored event is the only persistent state. After a crash, a push whose event is not stored
+ * yet is fetched again and sent under the same event id.
  */
 public final class CommitFetcher {
-  /** A repository that cannot be read must not delay the others. */
+  /** How long a repository is skipped after a failure, so that it does not delay the others. */
   private static final Duration PAUSE_AFTER_FAILURE = Duration.ofMinutes(15);
 
   private static final int MAX_PUSHES_PER_ROUND = 50;
@@ -45,7 +46,9 @@ public final class CommitFetcher {
   private final RecentPushes recent;
   private final Map<Long, Pause> pausesByRepoId = new HashMap<>();
 
-  /** The pushes whose events the gateway has accepted, and ClickHouse does not have yet. */
+  /**
+   * The pushes whose fetched commits the gateway has accepted, but that are not in ClickHouse yet.
+   */
   private final Set<GiteaPush> inFlight = new HashSet<>();
 
   /**
@@ -61,7 +64,9 @@ public final class CommitFetcher {
     this.recent = new RecentPushes(clickHouse, org);
   }
 
-  /** Runs one round, newest push first. Without a new incomplete push it sends no request. */
+  /**
+   * Fetches the commits of the newest incomplete pushes. If there are none, it does not call Gitea.
+   */
   public void run() {
     pausesByRepoId.values().removeIf(pause -> !pause.until().isAfter(api.now()));
     List<GiteaPush> pushes =
@@ -97,7 +102,8 @@ public final class CommitFetcher {
     String excluded = push.beforeSha();
     long limit = Math.min(push.commitCount(), Limits.MAX_COMMITS);
     if (push.isCountCapped()) {
-      // The default branch may contain the new branch by now.
+      // Exclude the default branch as it was at the time of the push, because it may contain the
+      // new branch by now.
       excluded = recent.defaultTipAt(push).orElse(repository.path("default_branch").asText());
       limit = Limits.MAX_COMMITS;
     }
@@ -121,7 +127,8 @@ public final class CommitFetcher {
       commits.add(CommitCache.toPayload(commit).setAll(object("modified", paths.toList())));
     }
     CommitCache.truncateMessages(commits);
-    // With its name, the event would overwrite what newer webhooks say about the repository.
+    // The repository's name is omitted, because the event would otherwise overwrite what newer
+    // webhooks say about the repository.
     ObjectNode repository =
         object(
             "id", push.repoId(),

@@ -18,8 +18,8 @@ record GiteaPush(
     long commitCount) {
 
   /**
-   * Returns whether the push may have more commits than it counts: for a new branch, Gitea stops at
-   * 10.
+   * Returns whether the push may have more commits than {@code commitCount}. For a new branch,
+   * Gitea stops counting at 10.
    */
   boolean isCountCapped() {
     return beforeSha.isEmpty() && !onDefaultBranch && commitCount == 10;

@@ -16,8 +16,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Gitea's pushes of the last 7 days, with the commits that they list. They are kept in memory,
- * because their tables are not sorted by time: a query for 7 days reads the whole history.
+ * An in-memory copy of Gitea's pushes of the last 7 days, with the commits that they list. The
+ * tables are not sorted by time, so querying 7 days in each round would read the whole history.
  */
 final class RecentPushes {
   private static final Duration WINDOW = Duration.ofDays(7);
@@ -60,7 +60,10 @@ final class RecentPushes {
     commitInserts = new InsertWatcher(clickHouse, "commits");
   }
 
-  /** Reads the new rows. Returns the incomplete pushes without fetched commits, newest first. */
+  /**
+   * Reads the new rows, and returns the pushes whose commits still have to be fetched, newest
+   * first.
+   */
   List<GiteaPush> pollIncomplete() {
     pushInserts.poll(NEW_PUSHES, parameters, this::clearPushes, GiteaPush.class, this::addPush);
     commitInserts.poll(
@@ -78,8 +81,9 @@ final class RecentPushes {
   }
 
   /**
-   * Returns the tip of the default branch at the time of a push. The last earlier push to that
-   * branch gives it, or else the first later push. It is empty if neither is recent.
+   * Returns the tip of the default branch at the time of a push, taken from the last earlier push
+   * to that branch, or else from the first later one. Returns empty if there is no such recent
+   * push.
    */
   Optional<String> defaultTipAt(GiteaPush push) {
     List<GiteaPush> toDefaultBranch =
@@ -112,8 +116,9 @@ final class RecentPushes {
   }
 
   /**
-   * A push looks forced if it ends with an older commit than it follows. An ordinary {@code git
-   * pull --rebase} causes that, and only the parents tell the two apart.
+   * Returns whether the new tip was authored before the previous tip, which suggests a force push.
+   * An ordinary {@code git pull --rebase} has the same effect, and only the commits' parents can
+   * tell the two cases apart.
    */
   private static boolean looksForced(GiteaPush push, Map<String, Instant> authoredAtBySha) {
     Instant tip = authoredAtBySha.get(push.afterSha());

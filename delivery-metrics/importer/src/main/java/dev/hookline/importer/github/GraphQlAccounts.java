@@ -6,13 +6,13 @@ import static dev.hookline.reconciler.api.ApiFields.text;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 
-/** The accounts in GitHub's GraphQL responses. */
+/** Converts the accounts in GitHub's GraphQL responses. */
 final class GraphQlAccounts {
   private GraphQlAccounts() {}
 
   /**
-   * Converts an account to the form of a webhook; a null node if it was deleted. GraphQL has other
-   * names for bots.
+   * Converts an account to the form of a webhook, or returns a null node if it was deleted. The
+   * logins of bots are translated, because GraphQL names them differently.
    */
   static JsonNode account(JsonNode actor) {
     if (!actor.hasNonNull("databaseId")) {

@@ -9,9 +9,10 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * A deployed commit whose ancestors the facts only guess.
+ * A deployed commit whose ancestors are not stored, so that Hookline had to guess which changes it
+ * contains.
  *
- * @param since the time of the oldest merge or commit that the guess is about
+ * @param since the time of the oldest merge or commit that the guess affects
  */
 record GuessedDeployment(long repoId, String repoName, String sha, Instant since) {
 
@@ -19,9 +20,9 @@ record GuessedDeployment(long repoId, String repoName, String sha, Instant since
       EventKey.PREFIX + GitHubCommitParents.EVENT_TYPE + ":";
 
   /**
-   * A link by time shows a guess. The start of a deployed topic branch is a guess that no link
-   * shows: the branch is assumed to start at the commit that was live. A branch with over 100
-   * commits or with pull requests into it is no topic branch.
+   * Finds two kinds of guesses: changes that are linked to a deployment only by time, and deployed
+   * topic branches, which are assumed to start at the commit that was live. A branch does not count
+   * as a topic branch if it has over 100 commits or is the base of a pull request.
    */
   private static final String NOT_FETCHED =
       """
@@ -73,7 +74,9 @@ record GuessedDeployment(long repoId, String repoName, String sha, Instant since
     return clickHouse.text(sql.bind("org", org), "TSV");
   }
 
-  /** Returns the newest 1,000 deployments whose ancestors no stored event has, newest first. */
+  /**
+   * Returns up to 1,000 guessed deployments whose ancestors have not been fetched, newest first.
+   */
   static List<GuessedDeployment> notFetched(
       ClickHouseClient clickHouse, String org, Collection<Long> pausedRepoIds) {
     return clickHouse.list(
@@ -85,14 +88,15 @@ record GuessedDeployment(long repoId, String repoName, String sha, Instant since
         GuessedDeployment.class);
   }
 
-  /** Returns what identifies the commit. */
+  /** Returns a key that identifies the commit across repositories. */
   String key() {
     return repoId + ":" + sha;
   }
 
   /**
-   * Returns the id of the event with its ancestors. The id ends with a hash of the payload, because
-   * a second fetch may give another payload, which the job would reject under the same id.
+   * Returns the id for the event that carries the fetched ancestors. The id ends with a hash of the
+   * payload, because a second fetch may give a different payload, which the job would reject as a
+   * conflict under the same id.
    */
   String eventId(String payload) {
     return EVENT_ID_PREFIX + key() + ":" + EventKey.digest(payload);

@@ -28,28 +28,31 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * Replaces guesses about the commit graph: it fetches the ancestors of each {@link
- * GuessedDeployment} from GitHub, and sends them through the gateway as one event.
+ * Fills gaps in the commit graph. It fetches the ancestors of each {@link GuessedDeployment} from
+ * GitHub, and sends them to the gateway as one event.
  *
- * <p>The stored event also records that the commit was fetched, so there is no other state to lose.
- * After a kill, a commit whose event is not stored yet is fetched again, which changes no fact.
+ * <p>The stored event also records that the commit was fetched, so there is no other persistent
+ * state. After a crash, a commit whose event is not stored yet is fetched again, which is harmless.
  */
 public final class ParentFetcher {
-  /** A round starts no further fetch after this many requests. A fetch takes at most 22. */
+  /** The request budget of a round. A fetch that has started is finished, and takes at most 22. */
   private static final int REQUESTS_PER_ROUND = 50;
 
   private static final int PAGE_SIZE = 100;
   private static final String COMMITTED_AT = "/commit/committer/date";
 
-  /** A commit is made some time before its push or merge. */
+  /** How far before the guess to keep reading, because a commit is older than its push or merge. */
   private static final Duration MARGIN = Duration.ofDays(1);
 
-  /** A repository that cannot be read must not use up the requests of the others. */
+  /**
+   * How long a repository is skipped after a failure, so that it does not use up the request
+   * budget.
+   */
   private static final Duration PAUSE_AFTER_FAILURE = Duration.ofHours(1);
 
   private record Failure(Instant retryAt, String message) {}
 
-  /** What the search for guesses depends on. */
+  /** The values on which the result of the query for guessed deployments depends. */
   private record SearchInputs(String factsVersion, Set<Long> pausedRepoIds) {}
 
   private final GitHubApi api;
@@ -58,10 +61,13 @@ public final class ParentFetcher {
   private final Consumer<OutgoingDelivery> gateway;
   private final Map<Long, Failure> failuresByRepoId = new LinkedHashMap<>();
 
-  /** The commits whose events the gateway has accepted, and ClickHouse does not have yet. */
+  /** The commits whose ancestors the gateway has accepted, but that are not in ClickHouse yet. */
   private final Set<String> keysInFlight = new HashSet<>();
 
-  /** The search reads the whole history, so a search that found nothing is not repeated. */
+  /**
+   * The inputs of the last search, if it found nothing. The search reads the whole history, so it
+   * is not repeated until they change.
+   */
   private Optional<SearchInputs> lastEmptySearch = Optional.empty();
 
   /**
@@ -77,7 +83,10 @@ public final class ParentFetcher {
     this.gateway = gateway;
   }
 
-  /** Runs one round, newest deployment first. Without a new guess it sends no request. */
+  /**
+   * Fetches the ancestors of the newest guessed deployments. If there are none, it sends no
+   * request.
+   */
   public void run() {
     failuresByRepoId.values().removeIf(failure -> !failure.retryAt().isAfter(api.now()));
     SearchInputs inputs =
@@ -125,7 +134,10 @@ public final class ParentFetcher {
     return failuresByRepoId.values().stream().map(Failure::message).toList();
   }
 
-  /** GitHub returns 404 both for a commit that is gone and for a repository that it hides. */
+  /**
+   * Throws unless the repository is readable and still has the same id. Without this check, a 404
+   * could mean either that a commit is gone or that the token cannot see the repository.
+   */
   private void checkRepository(GuessedDeployment deployment) {
     if (id(api.get(api.repository(deployment.repoName())), "/id") != deployment.repoId()) {
       throw ApiException.permanent("another repository has this name now");
@@ -133,10 +145,11 @@ public final class ParentFetcher {
   }
 
   /**
-   * Reads a commit and its ancestors, newest first, up to the first commit before the guess.
-   * GitHub's parameter {@code since} would leave out a deployed commit that is older than that.
+   * Reads a deployed commit and its ancestors, newest first, until one is older than the guess.
+   * GitHub's {@code since} parameter is not used, because it would omit the deployed commit itself
+   * if that is older.
    *
-   * @return no commits if GitHub does not have the commit
+   * @return an empty list if GitHub does not have the commit
    */
   private List<ObjectNode> readAncestors(GuessedDeployment deployment) {
     String path = api.repository(deployment.repoName()) + "/commits?sha=" + deployment.sha();
@@ -160,7 +173,8 @@ public final class ParentFetcher {
 
   private void send(GuessedDeployment deployment, List<ObjectNode> commits) {
     CommitCache.truncateMessages(commits);
-    // With its name, the event would overwrite what newer webhooks say about the repository.
+    // The repository's name is omitted, because the event would otherwise overwrite what newer
+    // webhooks say about the repository.
     String payload =
         object("repository", object("id", deployment.repoId()), "commits", commits).toString();
     gateway.accept(

@@ -6,8 +6,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * What the events of review comments need of a repository's pull requests. The step that reads the
- * pull requests leaves it for the step that reads the comments, which saves a second reading.
+ * Caches the fields of a repository's pull requests that review comment events need. The step that
+ * reads the pull requests fills it, so that the step for the comments need not read them again.
  */
 final class PullRequestSummaries {
   private final Map<String, ObjectNode> byNumber = new LinkedHashMap<>();
@@ -17,7 +17,7 @@ final class PullRequestSummaries {
     return byNumber;
   }
 
-  /** Notes that it has every pull request that has changed since a time. */
+  /** Records that the cache contains every pull request that has changed since the given time. */
   void markCompleteSince(Instant since) {
     completeSince = since;
   }

@@ -28,7 +28,10 @@ public final class GitLabImport {
   private static final Predicate<ProjectStep> DEPLOYS_BY_JOB =
       project -> project.hasRule(rule -> rule.by() == Catalog.By.WORKFLOW && !rule.job().isEmpty());
 
-  /** What the DORA metrics need. Any issue may be an incident. */
+  /**
+   * The steps that import the data for the DORA metrics. They include all issues, because any issue
+   * may be an incident.
+   */
   private static final List<StepKind> DELIVERY =
       List.of(
           new StepKind(
@@ -48,9 +51,9 @@ public final class GitLabImport {
   private GitLabImport() {}
 
   /**
-   * Lists the steps. What the DORA metrics need comes first, for all projects.
+   * Plans the steps. Those for the DORA metrics come first, for all projects.
    *
-   * @param names the projects' paths; empty: all, the most recently active first
+   * @param names the paths of the projects; empty for all, most recently active first
    * @param since objects that have not changed since then are left out
    * @param jobs whether to read the jobs of every pipeline
    */
@@ -87,7 +90,10 @@ public final class GitLabImport {
         });
   }
 
-  /** Emits the pushes last, because the merge requests and the deployments name the branches. */
+  /**
+   * Emits the merge requests, deployments, tags and pushes. The pushes come last, because the merge
+   * requests and the deployments determine the branches whose pushes are read.
+   */
   private static void emitChanges(ProjectStep project) {
     GitLabPushSource source = new GitLabPushSource(project);
     PullRequestBranches branches = new PullRequestBranches(source);

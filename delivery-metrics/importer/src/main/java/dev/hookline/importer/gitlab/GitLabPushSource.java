@@ -21,8 +21,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * The pushes, tags and commits of a project. GitLab lists the pushes of three years, for all refs
- * together.
+ * Reads a project's pushes, tags and commits from GitLab's API, and emits them as webhooks. GitLab
+ * keeps pushes for three years, in one list for all refs.
  */
 final class GitLabPushSource implements PushSource {
   private static final String NO_COMMIT = "0".repeat(40);
@@ -53,14 +53,14 @@ final class GitLabPushSource implements PushSource {
       return;
     }
     pushesByRef.clear();
-    // The filter excludes its day, in the server's time zone.
+    // Go back two days, because the "after" filter is exclusive and uses the server's time zone.
     LocalDate after = LocalDate.ofInstant(since, ZoneOffset.UTC).minusDays(2);
     project.forEach(
         "push",
         project
             .list("/events?action=pushed&sort=desc&after=" + after)
             .filter(event -> !isBefore(event, "/created_at", since))
-            // A deletion has no commit. Neither has the one event for a push of many refs.
+            // Skip the events without a commit: deletions, and the summary of a push of many refs.
             .filter(event -> event.path("push_data").hasNonNull("commit_to")),
         this::addPush);
     readSince = since;
@@ -81,14 +81,20 @@ final class GitLabPushSource implements PushSource {
     pushesByRef.computeIfAbsent(ref, any -> new ArrayList<>()).add(push);
   }
 
-  /** Emits the tags. It reads them before the pushes, so that the push of a new tag is known. */
+  /**
+   * Emits the tags. They are listed before the pushes are read, so that the push of even the newest
+   * tag is known.
+   */
   void emitTags() {
     List<JsonNode> tags = project.list("/repository/tags").toList();
     readPushes(project.since());
     project.forEach("tag", tags.stream(), this::emitTag);
   }
 
-  /** A tag whose push is not listed has the time of its annotation, or else of its commit. */
+  /**
+   * Emits a tag with the time of its push. If GitLab does not list the push, the time of the
+   * annotation is used, or else that of the commit.
+   */
   private void emitTag(JsonNode tag) {
     List<PushSource.Push> pushes = pushesByRef.get(new Ref("tag", text(tag, "/name")));
     String ownTime = tag.hasNonNull("created_at") ? "/created_at" : "/commit/committed_date";

@@ -17,7 +17,10 @@ import java.util.Map;
 final class MergeRequestPages {
   private static final String QUERY = "MergeRequests";
 
-  /** As in the query. Each merge request costs GitLab a diff, and a query has 30 seconds. */
+  /**
+   * The number of merge requests per query, which must match MergeRequests.graphql. GitLab computes
+   * a diff for each, and a query times out after 30 seconds.
+   */
   private static final int BATCH_SIZE = 25;
 
   private final ProjectStep project;
@@ -47,7 +50,8 @@ final class MergeRequestPages {
   }
 
   /**
-   * Emits at least one merge request. If its details cannot be read, it is emitted without them.
+   * Emits and removes at least one pending merge request. If the details of a merge request cannot
+   * be read, it is emitted without them.
    */
   private void emitBatch() {
     Map<String, JsonNode> details = new HashMap<>();
@@ -71,14 +75,18 @@ final class MergeRequestPages {
   }
 
   /**
-   * Ends the step if the query fails even for no merge request. An event is sent only once, so a
-   * later import could not add the size or the draft state.
+   * Throws, and so ends the step, if the query fails even when it matches no merge request.
+   * Continuing would lose the sizes and draft states for good, because each event is sent only
+   * once.
    */
   private void requireWorkingQuery() {
     project.query(QUERY, failures -> object("iids", List.of("0")));
   }
 
-  /** Each retry asks for a quarter of the merge requests, and the second retry for only one. */
+  /**
+   * Returns the query's variables. The first retry asks for a quarter of the merge requests, and
+   * the second retry for only one.
+   */
   private ObjectNode variables(int failures) {
     requested = Math.max(1, pending.size() >> (2 * failures));
     return object("iids", pending.stream().limit(requested).map(MergeRequestPages::iid).toList());

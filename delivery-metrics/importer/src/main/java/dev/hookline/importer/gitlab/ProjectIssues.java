@@ -12,14 +12,23 @@ import java.time.Instant;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** The issues, incidents and tasks of a project: their opening, last closing and current state. */
+/**
+ * Emits the webhook events for a project's issues, incidents and tasks: the opening, the last
+ * closing and the current state of each.
+ */
 final class ProjectIssues {
-  /** GitLab updates an issue once more just after it was opened or closed. */
+  /**
+   * An update within this time of the opening or closing is not a separate event, because GitLab
+   * touches an issue once more just after either.
+   */
   private static final Duration SAME_CHANGE = Duration.ofSeconds(5);
 
   private ProjectIssues() {}
 
-  /** Leaves out confidential issues, because everyone who reads Hookline would see their titles. */
+  /**
+   * Emits the changed issues. Confidential issues are left out, because every user of Hookline
+   * would see their titles.
+   */
   static void emitAll(ProjectStep project) {
     project.forEach(
         "issue",

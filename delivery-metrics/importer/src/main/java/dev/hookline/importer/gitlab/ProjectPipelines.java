@@ -16,13 +16,16 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
-/** The pipelines and jobs of a project that have ended. */
+/** Emits the webhook events for a project's finished pipelines and jobs. */
 final class ProjectPipelines {
-  /** A pipeline that waits for a manual job counts as completed. */
+  /** The statuses of a completed pipeline. They include waiting for a manual job. */
   private static final Set<String> COMPLETED =
       Set.of("success", "failed", "canceled", "skipped", "manual");
 
-  /** Jobs are listed by their creation, and a manual job may run much later. */
+  /**
+   * How far a repeated import looks back for jobs. They are listed by creation time, and a manual
+   * job may run much later.
+   */
   private static final Duration MAX_JOB_WAIT = Duration.ofDays(35);
 
   private static final List<String> JOB_FIELDS =
@@ -73,7 +76,7 @@ final class ProjectPipelines {
             "queued_duration", pipeline.path("queuedDuration"));
     ObjectNode payload = object("object_attributes", attributes);
     if (status.equals("manual")) {
-      // This status hides a failure, so only the jobs tell the result.
+      // The status "manual" can hide a failed job, so the jobs are needed to tell the result.
       ArrayNode builds = payload.putArray("builds");
       project
           .list("/pipelines/" + id + "/jobs")

@@ -16,9 +16,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The commits of a repository that were read so far, with their real parents. */
+/** Reads the commits of a repository on demand, and caches them with their parents. */
 public final class CommitCache {
-  /** Keeps a payload far below the gateway's limit. */
+  /**
+   * Maximum total length of an event's commit messages, which keeps it far below the gateway's
+   * limit.
+   */
   private static final int MAX_MESSAGES_LENGTH = 2_000_000;
 
   private final PushSource source;
@@ -85,7 +88,10 @@ public final class CommitCache {
     }
   }
 
-  /** A host deletes a commit some time after a force push has removed it. */
+  /**
+   * Returns whether an error means that a commit no longer exists. Git hosts delete a commit some
+   * time after a force push has made it unreachable.
+   */
   public static boolean isGone(ApiException error) {
     return error.status() == 404 || error.status() == 422;
   }

@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** What the GraphQL queries have in common. */
+/** Helpers for GraphQL requests and their pagination. */
 public final class GraphQl {
   private GraphQl() {}
 
@@ -54,7 +54,10 @@ public final class GraphQl {
     return text(page, "/pageInfo/hasNextPage").equals("true");
   }
 
-  /** Returns the cursor of the next page, and adds it to the used cursors. */
+  /**
+   * Returns the cursor of the next page and adds it to {@code cursors}. Throws if it was used
+   * before.
+   */
   public static String next(JsonNode page, Set<String> cursors) {
     String cursor = text(page, "/pageInfo/endCursor");
     if (!cursors.add(cursor)) {

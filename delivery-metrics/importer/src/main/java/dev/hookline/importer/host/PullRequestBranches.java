@@ -18,14 +18,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** What the pull requests of a repository say about its branches and commits. */
+/**
+ * Collects the branches, commits and changed files of a repository's pull requests, which the
+ * import of pushes needs.
+ */
 public final class PullRequestBranches {
   /**
-   * The branch of a pull request.
+   * The head branch of a pull request.
    *
    * @param endedAt when the pull request was closed, or else last updated
-   * @param author the account, as a webhook has it
-   * @param commits oldest first, as a push lists them
+   * @param author the author's account in webhook format
+   * @param commits the commits in the format of a push webhook, oldest first
    * @param files the paths that the pull request changes
    */
   public record Head(
@@ -43,7 +46,7 @@ public final class PullRequestBranches {
   private final Set<String> bases = new LinkedHashSet<>();
   private final Set<String> heads = new HashSet<>();
 
-  /** Starts without pull requests. */
+  /** Creates an empty collection for the source's repository. */
   public PullRequestBranches(PushSource source) {
     this.source = source;
     bases.add(source.repository().defaultBranch());

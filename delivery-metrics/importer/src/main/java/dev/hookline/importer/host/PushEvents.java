@@ -47,7 +47,7 @@ public final class PushEvents {
   /**
    * Emits the commits of the pull requests, and then the pushes.
    *
-   * @param deployments those to production, each with {@code ref} and {@code sha}
+   * @param deployments the production deployments, each with {@code ref} and {@code sha}
    * @param wasPushed false if no branch has changed since the last import
    */
   public static void emitAll(
@@ -57,7 +57,8 @@ public final class PushEvents {
       boolean wasPushed) {
     RepositoryStep repository = source.repository();
     pullRequests.emitPushes();
-    // A branch becomes relevant when it is deployed. Its pushes may be older than the last import.
+    // A branch is first imported when it is deployed, so its pushes may be older than the last
+    // import.
     if (deployments.stream().anyMatch(deployment -> isOfNewBranch(source, deployment))) {
       new PushEvents(source, pullRequests, repository.createdSince(COMMIT_AGE))
           .emitBranches(deployments);
@@ -98,7 +99,7 @@ public final class PushEvents {
         attemptReadPushes(ref);
       }
     }
-    // Oldest first: a commit belongs to the first push that brought it.
+    // Oldest first, because a commit belongs to the first push that contained it.
     pushes.sort(Comparator.comparing(Push::at));
     pushes.forEach(push -> repository.step().attempt("push " + push.after(), () -> emit(push)));
   }
@@ -110,7 +111,8 @@ public final class PushEvents {
   private void readPushes(String branch) {
     List<Push> found = new ArrayList<>(source.pushes(branch, since));
     for (int i = 0; i < found.size(); i++) {
-      // Other commits that are still unknown were removed by a force push.
+      // Read from the newest push and from each merge. Any other commit that is still unknown after
+      // that was removed by a force push.
       if (i == 0 || pullRequests.filesOfMerge(found.get(i).after()).isPresent()) {
         commits.read(found.get(i).after(), found.get(found.size() - 1).at().minus(COMMIT_AGE));
       }
@@ -132,8 +134,8 @@ public final class PushEvents {
   }
 
   /**
-   * Adds the changed files to the commits. The files of a direct commit cost a request, so they are
-   * read only if the catalog has paths.
+   * Adds the changed files to the commits. Reading the files of a directly pushed commit takes a
+   * request, so it is done only if the catalog maps paths to services.
    */
   private void addFiles(Push push, List<ObjectNode> listed) {
     boolean needsFiles =

@@ -11,8 +11,8 @@ public interface PushSource {
   /**
    * A push to a branch.
    *
-   * @param before all zeros if the push creates the branch; empty if it is unknown
-   * @param pusher the account, as a webhook has it
+   * @param before the previous tip; all zeros if the push creates the branch, and empty if unknown
+   * @param pusher the pusher's account in webhook format
    */
   record Push(
       String branch,
@@ -32,7 +32,9 @@ public interface PushSource {
   /** Lists a commit and its ancestors, newest first. Each page is requested when it is needed. */
   Stream<JsonNode> log(String head, Instant since);
 
-  /** Converts a commit of {@link #log} to the form that a push lists, with its {@code parents}. */
+  /**
+   * Converts a commit from {@link #log} to the format of a push webhook, with its {@code parents}.
+   */
   ObjectNode toPayload(JsonNode commit);
 
   /** Reads the paths that a commit changes. */

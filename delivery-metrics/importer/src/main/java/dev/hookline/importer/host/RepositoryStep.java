@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** One step of the import of a repository. */
+/** The context of one import step for a repository, independent of the git host. */
 public interface RepositoryStep {
   /** Returns the repository's full name. */
   String name();
@@ -19,19 +19,23 @@ public interface RepositoryStep {
   /** Returns the name of the default branch. */
   String defaultBranch();
 
-  /** Returns the time at which the history starts. */
+  /** Returns the start of the period to import, as the user requested it. */
   Instant start();
 
   /** Returns the receiver of the repository's events. */
   MissingEventSender events();
 
-  /** Returns the time before which unchanged objects are left out. */
+  /**
+   * Returns the time from which this step reads changes: the start of the import, or a later time
+   * if an earlier import has already read the older changes.
+   */
   default Instant since() {
     return createdSince(Duration.ZERO);
   }
 
   /**
-   * Like {@link #since}, for objects that are listed by creation time and can change for a while.
+   * Returns the earliest creation time to read, for objects that are listed by creation time and
+   * can still change for {@code changesFor}.
    */
   default Instant createdSince(Duration changesFor) {
     return Collections.max(List.of(start(), step().changedSince().minus(changesFor)));
@@ -47,7 +51,7 @@ public interface RepositoryStep {
     return step().catalog();
   }
 
-  /** Imports each item of a list. It reports an item that fails. */
+  /** Imports each item of a list. An item that fails is reported as skipped. */
   default void forEach(String kind, Stream<? extends JsonNode> items, Consumer<JsonNode> action) {
     items.forEach(item -> attempt(kind, item, () -> action.accept(item)));
   }

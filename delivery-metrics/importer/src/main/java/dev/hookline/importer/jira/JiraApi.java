@@ -20,13 +20,16 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * The REST API of Jira Cloud and Data Center. It uses version 2, whose texts are plain text, as in
- * webhooks. Requests fail with {@link ApiException}.
+ * A client for the REST API of Jira Cloud and Data Center. It uses version 2, which returns plain
+ * text as webhooks do. Requests fail with {@link ApiException}.
  */
 public final class JiraApi {
   private static final String API = "/rest/api/2";
 
-  /** Pages overlap, because a concurrent delete shifts later items to the previous page. */
+  /**
+   * The number of items by which pages overlap, because a concurrent delete shifts later items to
+   * the previous page.
+   */
   private static final int OVERLAP = 2;
 
   private final ApiClient client;
@@ -45,7 +48,8 @@ public final class JiraApi {
     client =
         new ApiClient(
             config.url().get(), now -> Map.of("Authorization", authorization), sleeper, log);
-    // Other requests treat a wrong token as no token, and return empty lists.
+    // Only this request fails for a wrong token. Others treat it as anonymous, and return empty
+    // lists.
     client.get(API + "/myself", JsonNode::isObject);
     JsonNode serverInfo = client.get(API + "/serverInfo", JsonNode::isObject).body();
     cloud = serverInfo.path("deploymentType").asText().equals("Cloud");
@@ -64,7 +68,7 @@ public final class JiraApi {
         .toList();
   }
 
-  /** Reads a list without pages. */
+  /** Reads a list that is not paginated. */
   public Stream<JsonNode> array(String path) {
     return client.get(API + path, JsonNode::isArray).body().valueStream();
   }
@@ -83,7 +87,7 @@ public final class JiraApi {
                 .map(token -> "&nextPageToken=" + URLEncoder.encode(token, UTF_8)));
   }
 
-  /** Reads a list whose pages start at an offset. An item may be returned twice. */
+  /** Reads a list that is paginated by offset. An item may be returned twice. */
   public Stream<JsonNode> list(String path, String field) {
     return pages(
         path,

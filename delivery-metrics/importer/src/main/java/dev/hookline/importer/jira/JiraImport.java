@@ -27,15 +27,18 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * The events of Jira's issues: creation, changes and comments. Each has the status and resolution
- * at the event's time; its other fields have their current values.
+ * Imports Jira's issues as webhook events for their creation, changes and comments. Each event has
+ * the status and resolution at that time, but the current values of all other fields.
  */
 public final class JiraImport {
   private static final String FIELDS =
       "summary,description,project,issuetype,priority,labels,status,resolution,resolutiondate,"
           + "components,parent,created,updated,duedate,creator,reporter,assignee,comment";
 
-  /** Jira Cloud retries a failed delivery for some hours at most. */
+  /**
+   * How long after an event its webhook may still arrive. Jira Cloud retries for some hours at
+   * most.
+   */
   private static final Duration REDELIVERY_WINDOW = Duration.ofDays(1);
 
   private final JiraApi api;
@@ -49,9 +52,9 @@ public final class JiraImport {
   }
 
   /**
-   * Lists the steps.
+   * Plans one step per project.
    *
-   * @param projects their keys; empty: all
+   * @param projects the keys of the projects; empty for all
    * @param since issues that have not changed since this day are left out
    */
   public static ImportPlan plan(JiraApi api, List<String> projects, LocalDate since) {
@@ -76,7 +79,7 @@ public final class JiraImport {
   }
 
   private void emitProject(String project, LocalDate since) {
-    // Jira reads a date in the user's time zone.
+    // Go back one day, because Jira interprets a date in the user's time zone.
     LocalDate changed =
         LocalDate.ofInstant(events.step().changedSince(), ZoneOffset.UTC).minusDays(1);
     String jql =
@@ -109,8 +112,8 @@ public final class JiraImport {
     ObjectNode currentFields = fields.deepCopy();
     replay(issue, fields, changes, currentFields);
     if (!state(fields).equals(state(currentFields)) || hasCorrectedDate(currentFields, changes)) {
-      // The changelog has a gap, or an earlier import sent another date. The current state must be
-      // the newest version of the issue.
+      // The changelog has a gap, or an earlier import sent a different resolution date. Emit the
+      // current state with a time that makes it the newest version of the issue.
       Instant at =
           Collections.max(
               List.of(time(currentFields, "/updated"), time(fields, "/updated").plusMillis(1)));
@@ -213,7 +216,10 @@ public final class JiraImport {
         .toList();
   }
 
-  /** Sets status and resolution to one side of a change: from or to. */
+  /**
+   * Sets the status and the resolution to their values before or after a change, depending on
+   * whether {@code side} is "from" or "to".
+   */
   private void apply(JsonNode change, String side, ObjectNode fields, JsonNode at) {
     for (JsonNode item : change.path("items")) {
       String field = field(item);

@@ -7,7 +7,7 @@ import dev.hookline.simulator.organisation.Webhook;
 import java.time.Instant;
 import java.util.Base64;
 
-/** Adds the APIs of GitHub and Jira for the objects that webhooks have described. */
+/** A fake server whose GitHub and Jira APIs return the objects that the given webhooks describe. */
 public final class FakeHistoryServer extends FakeApiServer {
   public final GitHubRest github = new GitHubRest(this);
   public final GitHubGraphQl graphQl = new GitHubGraphQl(this);

@@ -32,7 +32,7 @@ public final class GitHubGraphQl {
           "reopened",
           "ReopenedEvent");
 
-  /** A query for more pull requests is too slow. */
+  /** The largest page of pull requests that is served. A query for more fails as too slow. */
   public volatile int maxPageSize = 100;
 
   private final FakeHistoryServer server;
@@ -152,7 +152,8 @@ public final class GitHubGraphQl {
     String number = text(pull, "/number");
     List<ObjectNode> commits =
         new ArrayList<>(state.all("commits/" + text(pull, "/head/ref")).toList());
-    // A lasting branch moves on after the merge.
+    // Cut the list at the pull request's head, because a long-lived branch gets more commits after
+    // the merge.
     int head =
         commits.stream().map(commit -> commit.get("id")).toList().indexOf(pull.at("/head/sha"));
     commits.subList(head + 1, commits.size()).clear();

@@ -24,7 +24,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** The REST endpoints of an organisation and its repositories. */
+/** Fakes GitHub's REST endpoints for an organisation and its repositories. */
 public final class GitHubRest {
   private final FakeHistoryServer server;
   private final Map<String, RepositoryState> byId = new LinkedHashMap<>();

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/** What GitLab keeps of a project, in the form of its API. */
+/** The state of a project in the fake GitLab, in the format of its API. */
 final class GitLabProjectState {
   /** The commits with their parents, and the sizes, which GitLab's webhooks do not have. */
   final RepositoryState git = new RepositoryState();

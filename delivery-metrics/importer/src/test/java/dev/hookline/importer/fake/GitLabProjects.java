@@ -26,7 +26,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** GitLab's REST and GraphQL API for the projects of the group acme. */
+/** Fakes GitLab's REST and GraphQL APIs for the projects of the acme group. */
 public final class GitLabProjects implements Predicate<Context> {
   private static final Pattern PROJECT_PATH = Pattern.compile("/api/v4/projects/(\\d+)/(.+)");
 
@@ -57,7 +57,10 @@ public final class GitLabProjects implements Predicate<Context> {
     projects.computeIfAbsent(id, any -> new GitLabProjectState()).apply(event);
   }
 
-  /** Adds an item that the simulator cannot make to a list, such as {@code repository/tags}. */
+  /**
+   * Adds an item to a list such as {@code repository/tags}, for items that the simulator cannot
+   * create.
+   */
   public synchronized void add(long project, String list, ObjectNode item) {
     projects.get(project).lists.one(list, item.toString()).setAll(item);
   }

@@ -15,9 +15,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Tells the simulator's history as GitLab's webhooks. A squash and a rebase are fast-forwards. */
+/**
+ * Converts the simulator's history to GitLab's webhooks. Squash and rebase merges become
+ * fast-forwards.
+ */
 public final class GitLabWebhooks {
-  /** What GitLab calls an action or a status. Events with other values are left out. */
+  /** GitLab's name for each action or status. Events with other values are left out. */
   private static final Map<String, String> NAMES =
       Map.of(
           "opened", "open",

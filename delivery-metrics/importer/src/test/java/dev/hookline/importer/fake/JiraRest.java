@@ -26,7 +26,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
-/** The endpoints of Jira. Cloud and Data Center each reject those of the other. */
+/** Fakes Jira's REST endpoints. As Cloud, it rejects those of Data Center, and vice versa. */
 public final class JiraRest {
   private static final Pattern JQL =
       Pattern.compile("project = \"(\\w+)\" AND updated >= \"([\\d-]+)\" ORDER BY created ASC.*");
@@ -43,7 +43,7 @@ public final class JiraRest {
     this.server = server;
   }
 
-  /** A client whose sleeps take no time. */
+  /** Returns a client whose sleeps take no time. */
   public JiraApi client() {
     return new JiraApi(
         Settings.of(

@@ -18,11 +18,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers in the fake server's place, from lists that a test gives. Set it as {@link
- * FakeHistoryServer#fault}. The files in resources/cases show the lists of a repository.
+ * Serves API responses from lists that a test provides, instead of the fake server's state. Install
+ * it as {@link FakeHistoryServer#fault}. The files in resources/cases show the format of the lists.
  */
 public final class RecordedApi implements Predicate<Context> {
-  /** GitHub has one budget for REST requests, and another for GraphQL's points. */
+  /** The number of REST requests. GitHub limits them separately from GraphQL's points. */
   public final AtomicInteger restRequests = new AtomicInteger();
 
   public final AtomicInteger graphQlPoints = new AtomicInteger();
@@ -31,12 +31,15 @@ public final class RecordedApi implements Predicate<Context> {
   private final JsonNode world;
   private final Function<String, JsonNode> repositories;
 
-  /** Serves a world that has all its lists. */
+  /** Creates an API whose repositories have all their lists in {@code world}. */
   public RecordedApi(FakeHistoryServer server, JsonNode world) {
     this(server, world, name -> world.path("repos").path(name));
   }
 
-  /** Serves a world whose repositories have only their ids. The function gives their lists. */
+  /**
+   * Creates an API for which {@code world} has only the repositories' ids, and the function returns
+   * their lists.
+   */
   public RecordedApi(
       FakeHistoryServer server, JsonNode world, Function<String, JsonNode> repositories) {
     this.server = server;
@@ -216,7 +219,10 @@ public final class RecordedApi implements Predicate<Context> {
         errors);
   }
 
-  /** A node id is the repository's name, a colon and the deployment's id. */
+  /**
+   * Returns a deployment's statuses. The node id is the repository's name, a colon and the
+   * deployment's id.
+   */
   private JsonNode statuses(JsonNode nodeId) {
     String[] ids = nodeId.asText().split(":", -1);
     return object(
@@ -232,7 +238,10 @@ public final class RecordedApi implements Predicate<Context> {
             null));
   }
 
-  /** GitHub's rule: a hundredth of the lists that a query requests, rounded, and at least 1. */
+  /**
+   * Adds the cost of a query by GitHub's rule: a hundredth of the requested lists, rounded, and at
+   * least 1.
+   */
   private void charge(int lists) {
     graphQlPoints.addAndGet(Math.max(1, Math.round(lists / 100f)));
   }

@@ -18,17 +18,20 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** What GitHub keeps of a repository: the newest version of each object, and some histories. */
+/**
+ * The state of a repository in the fake GitHub: the newest version of each object, and some
+ * histories.
+ */
 final class RepositoryState {
   ObjectNode repository;
 
-  /** By kind, such as {@code jobs/1234}, then by id. */
+  /** The objects by kind, such as {@code jobs/1234}, and then by id. */
   private final Map<String, Map<String, ObjectNode>> objects = new HashMap<>();
 
   private final Map<String, String> mergedHeads = new HashMap<>();
   private final Map<String, String> tips = new HashMap<>();
 
-  /** In the order of creation. */
+  /** Returns the objects of a kind in the order of their creation. */
   Stream<ObjectNode> all(String kind) {
     return objects.getOrDefault(kind, Map.of()).values().stream();
   }
@@ -114,7 +117,10 @@ final class RepositoryState {
         .asLong();
   }
 
-  /** Webhooks name no parents. A commit follows the one before it, and a merge also has a head. */
+  /**
+   * Derives a commit's parents, which webhooks do not list: the previous commit, and for a merge
+   * commit also the pull request's head.
+   */
   List<String> parents(JsonNode commit) {
     List<String> parents = new ArrayList<>();
     String head = mergedHeads.get(text(commit, "/id"));
@@ -125,7 +131,7 @@ final class RepositoryState {
     return parents;
   }
 
-  /** A commit and its ancestors, newest first. */
+  /** Returns a commit and its ancestors, newest first. */
   Stream<ObjectNode> log(String head) {
     Set<String> open = new HashSet<>(Set.of(head));
     List<ObjectNode> found = new ArrayList<>();

@@ -19,7 +19,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Reads clones that the git program has made. */
+/** Tests the import of clones that were created with the real git program. */
 class GitImportTest {
 
   private static final String SHOP =

@@ -26,7 +26,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ReleaseTagsTest {
   @TempDir Path directory;
 
-  /** Each tag has a commit of its own, a day after the last. Two dots stand for five years. */
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -39,6 +38,7 @@ class ReleaseTagsTest {
       v4.5.0 v5.0.0-beta.1 create-vite@5.0.0 v5.0.0 | ["v*", "v*-beta*"] | v4.5.0 v5.0.0-beta.1 v5.0.0
       """)
   void onlyTheReleasesShipChanges(String tags, String pattern, String releases) throws Exception {
+    // Each tag is on its own commit, a day after the previous one. Two dots stand for five years.
     createClone(tags.split(" ", -1));
     Catalog catalog =
         pattern == null

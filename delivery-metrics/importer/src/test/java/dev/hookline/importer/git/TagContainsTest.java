@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Compares the import, the provider and the facts together with {@code git tag --contains}. */
+/** Checks the whole path of import, provider and facts against {@code git tag --contains}. */
 @Tag("bulk")
 class TagContainsTest {
 
@@ -52,7 +52,7 @@ class TagContainsTest {
             git(directory, "rev-list", "--no-merges", "main", "--tags"));
 
     List<String> titles = changes.values().stream().map(ChangeFact::title).toList();
-    // A cherry-pick and its original have the same title.
+    // Skip cherry-picks and their originals, which are recognized by having the same title.
     List<ChangeFact> compared =
         changes.values().stream()
             .filter(change -> Collections.frequency(titles, change.title()) == 1)

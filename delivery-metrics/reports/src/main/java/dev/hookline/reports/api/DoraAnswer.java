@@ -11,7 +11,7 @@ import dev.hookline.reports.panel.PanelReader;
 import dev.hookline.reports.panel.PanelResult;
 import dev.hookline.reports.panel.Panels;
 
-/** Gives the panel dora a stable shape. */
+/** Converts the result of the {@code dora} panel into the stable JSON format of the read API. */
 final class DoraAnswer {
 
   private DoraAnswer() {}

@@ -33,8 +33,8 @@ public final class FindingsAnswer {
   private FindingsAnswer() {}
 
   /**
-   * Returns the rows of {@code v_findings}, and how many series were tested. An empty service or
-   * team selects all.
+   * Returns the rows of {@code v_findings}, and the number of metric series that were tested for a
+   * shift. An empty service or team means no filter.
    */
   public static ObjectNode read(
       ClickHouseClient clickhouse, String org, String service, String team) {

@@ -1,4 +1,4 @@
-/** The stable answers that the read API and the MCP server share. */
+/** The operations that the read API and the MCP server share, with their stable JSON responses. */
 @NullMarked
 package dev.hookline.reports.api;
 

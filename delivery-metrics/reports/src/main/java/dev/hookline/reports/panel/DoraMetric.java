@@ -14,7 +14,7 @@ enum DoraMetric {
 
   final String valueColumn;
 
-  /** Counts the objects that the value is computed from. */
+  /** The column with the number of objects (such as deployments) behind the metric's value. */
   final String objectsColumn;
 
   DoraMetric(String valueColumn, String objectsColumn) {

@@ -19,14 +19,17 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Turns the rows of internal_dora_groups into one row for each service or team, sorted by name. "no
- * team" is the last row.
+ * Converts the rows of {@code internal_dora_groups} into a table with one row for each service or
+ * team. The rows are sorted by name, with "no team" last.
  *
- * @param kind {@code service} or {@code team}: the column with the names
+ * @param kind {@code service} or {@code team}, which is also the column that holds the names
  */
 record DoraTable(String kind, PanelFilter filter, Instant now) {
 
-  /** The maximum length of a trend. It bounds the response for hundreds of services. */
+  /**
+   * The maximum number of periods in a trend. It limits the size of the response when there are
+   * hundreds of services.
+   */
   static final int MAX_PERIODS = 32;
 
   private static final String FIRST_REVIEW = "first_review_median_seconds";
@@ -37,7 +40,7 @@ record DoraTable(String kind, PanelFilter filter, Instant now) {
   ResultTable table(JsonNode data, VerdictLookup verdicts) {
     Map<String, List<Headline>> metricsByName = new TreeMap<>(ORDER);
     for (JsonNode row : data) {
-      // A name that was active only in the previous range gets a row without values.
+      // A service or team that was active only in the previous range gets a row without values.
       if (row.path("span").asText().equals("total")) {
         metricsByName.put(row.path(kind).asText(), metrics(row));
       } else {

@@ -8,21 +8,24 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Lists the candidates for a metric, such as all pull requests, and marks the candidates that
- * count. Each explanation is one SQL file in {@code /explanations}.
+ * A query that explains a metric by listing its candidates, such as all pull requests, and marking
+ * those that count. Each explanation is one SQL file in {@code /explanations}.
  *
- * <p>Its columns are at, object (such as acme/shop#12), title, value, counted, why_not, link, url
- * and entity_id (as in v_events). The optional column is_guess marks a change whose deployment is a
- * guess. An explanation in working time also has calendar_seconds. The table shows a column
- * X_seconds for the series X. Its parameters are those of a {@link Panel}, without period and tz.
- * The optional parameter series selects a column or bar of the panel, such as merged. It may be
- * empty.
+ * <p>The query must return the columns at, object (such as acme/shop#12), title, value, counted,
+ * why_not, link, url and entity_id (as in v_events). The optional is_guess column marks a change
+ * whose link to its deployment is a guess. If the unit is working time, the query must also return
+ * calendar_seconds. If the user selects a series, such as coding, the result also shows the
+ * coding_seconds column, provided that the query has one.
+ *
+ * <p>The query takes the parameters of a {@link Panel}, except for period and tz. It may also take
+ * a series parameter, which is the selected column or bar of the panel (such as merged), or empty
+ * for all.
  *
  * @param metric the name used in the file name, such as {@code lead-time}
  * @param title display name
  * @param unit the unit of the values
- * @param total aggregates the counted values into the metric
- * @param value label of a candidate's value, such as failed
+ * @param total the function that aggregates the counted values into the metric
+ * @param value the heading of the value column, such as "failed"
  * @param about a description of one or two sentences
  * @param sql one SELECT
  */
@@ -51,10 +54,9 @@ public record Explanation(
   }
 
   /**
-   * Parses an explanation.
+   * Parses the SQL file of an explanation.
    *
-   * @param file such as {@code lead-time.sql}
-   * @param text the file's text
+   * @param file the file's name, such as {@code lead-time.sql}
    * @throws IllegalArgumentException if the header is invalid
    */
   static Explanation of(String file, String text) {
@@ -70,9 +72,9 @@ public record Explanation(
   }
 
   /**
-   * Selects one row: total (NULL if nothing counts), the percentiles p80 and p90, counted_rows, and
-   * reasons: a map from each exclusion reason to its number of candidates. For working time, it
-   * also has calendar_median.
+   * Returns the query that aggregates the candidates into one row. Its columns are total (NULL if
+   * nothing counts), the percentiles p80 and p90, counted_rows, and reasons, which maps each reason
+   * for exclusion to its number of candidates. For working time, it also has calendar_median.
    */
   public String totalSql() {
     return """
@@ -88,8 +90,8 @@ public record Explanation(
   }
 
   /**
-   * Selects the candidates: counted ones first, then by descending value. The parameter {@code
-   * limit} is the maximum number of counted rows, and of excluded rows.
+   * Returns the query that lists the candidates: counted ones first, then by descending value. Its
+   * {@code limit} parameter applies separately to the counted and the excluded rows.
    */
   public String candidatesSql() {
     return """

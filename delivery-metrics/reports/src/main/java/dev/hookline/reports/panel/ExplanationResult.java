@@ -15,10 +15,11 @@ import java.util.Map;
  * The result of an {@link Explanation}: a metric's value and the candidates behind it.
  *
  * @param title the metric's title
- * @param about its definition
+ * @param about the metric's definition
  * @param filter the filter in words
- * @param total such as {@code 1 d 20 h, the median of 158}
- * @param notCounted such as {@code 22 bot, 10 draft}; empty if all count
+ * @param total the metric's value as text, such as {@code 1 d 20 h, the median of 158}
+ * @param notCounted the number of excluded candidates by reason, such as {@code 22 bot, 10 draft};
+ *     empty if all count
  * @param candidates total number of candidates; the table may be truncated
  * @param table counted candidates first, then by descending value
  */
@@ -57,7 +58,7 @@ public record ExplanationResult(
         table(explanation, series, rows, filter.zone()));
   }
 
-  /** Returns a copy with another total, and with notes on its table. */
+  /** Returns a copy with the given total, and with the given notes on its table. */
   ExplanationResult with(String newTotal, List<String> notes) {
     return new ExplanationResult(
         title,

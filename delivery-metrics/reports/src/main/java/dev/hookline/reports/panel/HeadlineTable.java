@@ -12,15 +12,17 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Turns the result of a value panel into a {@link Headline} for each metric.
+ * Converts the query result of a value panel (one that shows single numbers) into a {@link
+ * Headline} for each metric.
  *
- * <p>The query groups by {@code age}: 0 for the selected range, 1 for the previous range, 2 for
- * anything earlier. It also groups by {@code age} and {@code period_start}.
+ * <p>The query must group by {@code age}, which is 0 for the selected range, 1 for the previous
+ * range, and 2 for anything earlier. For the trend, it must also group by {@code age} and {@code
+ * period_start}.
  *
- * <p>Each other column is a tuple: title, explanation, words, value. For a count, the words stand
- * below the value. A median or a share has the number of its objects as a fifth element, and the
- * words are their noun. An optional sixth element is a remark that follows them. The column's name
- * gives the unit.
+ * <p>Every other column is one metric, and its name determines the unit. The column is a tuple of
+ * title, explanation, text and value. For a count, the text is shown below the value. For a median
+ * or a share, the fifth element is the number of objects behind the value, and the text is their
+ * noun, as in "median of 12 commits". An optional sixth element is appended to that phrase.
  */
 final class HeadlineTable {
   private static final int TITLE = 0;
@@ -30,7 +32,7 @@ final class HeadlineTable {
   private static final int OBJECTS = 4;
   private static final int REMARK = 5;
 
-  /** ClickHouse's default for period_start, in the rows that are grouped only by age. */
+  /** The value of period_start in the rows that are grouped only by age (ClickHouse's default). */
   private static final String ALL_PERIODS = LocalDate.EPOCH.toString();
 
   private record Group(int age, String periodStart) {}
@@ -39,7 +41,10 @@ final class HeadlineTable {
   private final PanelFilter filter;
   private final Map<Group, JsonNode> rows = new HashMap<>();
 
-  /** A count is not compared while much of the selected range lies in the future. */
+  /**
+   * Whether at most 5% of the selected range lies in the future. Otherwise counts are incomplete,
+   * and are not compared with the previous range.
+   */
   private final boolean hasRangePassed;
 
   HeadlineTable(JsonNode data, PanelFilter filter, Instant now) {

@@ -19,12 +19,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/** The pages Delivery and Pull requests as one file, with the web page's own styles and scripts. */
+/**
+ * Renders the Delivery and Pull requests pages as one self-contained HTML file, using the web
+ * page's own styles and scripts.
+ */
 public final class HtmlReport {
   private static final List<String> PAGES = List.of("delivery", "pull-requests");
   private static final Pattern FILE = Pattern.compile("(?<=\")\\./([\\w./-]+\\.(js|css))(?=\")");
 
-  /** What report.js reads. */
+  /** The data that is embedded in the report as JSON, and that report.js draws. */
   private record Data(
       String filter,
       String service,
@@ -65,7 +68,7 @@ public final class HtmlReport {
                     staleDataWarnings,
                     pages,
                     tables));
-    // A title must not be able to end the element that holds the data.
+    // Escape "<" so that a text such as a pull request's title cannot close the script element.
     return inlined("report.html").replace("{{data}}", data.toString().replace("<", "\\u003c"));
   }
 

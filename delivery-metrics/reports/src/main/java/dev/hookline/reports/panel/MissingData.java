@@ -3,7 +3,7 @@ package dev.hookline.reports.panel;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Optional;
 
-/** Data without which a DORA metric has no value, and how to supply that data. */
+/** A kind of data without which a DORA metric has no value, with advice on how to supply it. */
 enum MissingData {
   DEPLOYMENTS(
       "no deployments",
@@ -32,7 +32,10 @@ enum MissingData {
     this.note = note;
   }
 
-  /** Returns how to supply the data. If there were deployments earlier, nothing needs supplying. */
+  /**
+   * Returns advice on how to supply the data. If deployments are missing only in the selected
+   * range, returns the date of the last deployment instead.
+   */
   String note(JsonNode total) {
     return this == DEPLOYMENTS && total.hasNonNull("last_deployment")
         ? "Nothing was deployed to production in this period. The last deployment was on %s."
@@ -43,8 +46,8 @@ enum MissingData {
   /** Returns what a metric lacks, given the row of internal_dora_metrics for the selected range. */
   static Optional<MissingData> of(DoraMetric metric, JsonNode total) {
     boolean hasDeployments = total.path("deployments").asLong() > 0;
-    // A later region of a rollout can deploy a change, while the rollout counts in an earlier
-    // range.
+    // There can be changes without deployments: a rollout counts in the range in which it began,
+    // but it may deliver a change to another region in a later range.
     if (metric == DoraMetric.LEAD_TIME && total.path("changes").asLong() > 0) {
       return Optional.empty();
     }

@@ -10,7 +10,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The files in {@code /panels} and {@code /explanations}, together with the pipeline's panels.
+ * The registry of all panels and explanations. It loads the SQL files in {@code /panels} and {@code
+ * /explanations}, and adds the pipeline's panels.
  *
  * <p>Beyond what {@link Panel} describes, a query may use the parameters repo_id, team and service,
  * for which 0 and an empty string mean all. A link column may hold {@code explain:METRIC:SERIES},
@@ -26,17 +27,17 @@ import java.util.Map;
  * <p>A header may have these further keys:
  *
  * <ul>
- *   <li>{@code result: dora-summary} or {@code dora-table}: the rows are those of {@link
+ *   <li>{@code result: dora-summary} or {@code dora-table}: the query result is formatted by {@link
  *       DoraSummary} or {@link DoraTable}.
- *   <li>{@code warnings: shown}: the card has the warnings of its page, as a value panel always
- *       has.
+ *   <li>{@code warnings: shown}: the panel shows the warnings of its page, which a value panel
+ *       always does.
  *   <li>{@code notes: below}: the notes follow the table instead of preceding it.
  *   <li>{@code fold: early}: the table starts with four rows instead of ten.
  * </ul>
  */
 public final class Panels {
 
-  /** The chart of single numbers. */
+  /** The chart type of a panel that shows single numbers. */
   public static final String VALUE_CHART = "value";
 
   private static final PanelParser PARSER =
@@ -76,7 +77,8 @@ public final class Panels {
   private static Map<String, Panel> loadPanels() {
     List<Panel> panels = new ArrayList<>(PARSER.parseAll(Panels.class));
     for (Panel panel : PanelParser.pipelinePanels()) {
-      // The pipeline's files cannot name an explanation, so it has the name of their panel.
+      // The pipeline's panels cannot refer to this module's explanations, so they are matched by
+      // name.
       panels.add(EXPLANATIONS.containsKey(panel.name()) ? panel.explainedBy(panel.name()) : panel);
     }
     return PanelParser.inDisplayOrder(panels);

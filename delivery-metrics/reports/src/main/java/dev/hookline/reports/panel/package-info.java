@@ -1,4 +1,4 @@
-/** Loads and queries panels and explanations, for the web page, the report and the commands. */
+/** Loads and runs panels and explanations, for the web page, the report and the commands. */
 @NullMarked
 package dev.hookline.reports.panel;
 

@@ -1,4 +1,4 @@
-/** Runs the queries of the search and of the trace pages. */
+/** Runs the queries of a page concurrently. */
 @NullMarked
 package dev.hookline.reports.query;
 

@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
-/** Puts the status of a change into the words of a search result. */
+/** Converts the status of a change into a search result with a one-line summary. */
 record ChangeSummary(ChangeStatus status, ZoneId zone) {
   private static final DateTimeFormatter MINUTE =
       DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm z", Locale.ENGLISH);
@@ -41,7 +41,7 @@ record ChangeSummary(ChangeStatus status, ZoneId zone) {
         LongestWait.of(status, now));
   }
 
-  /** Returns when the change got its state, or null if that is unknown. */
+  /** Returns when the change entered its current state, or null if that is unknown. */
   private @Nullable String since() {
     ResultRow row = status.row();
     return switch (status.state()) {
@@ -116,7 +116,10 @@ record ChangeSummary(ChangeStatus status, ZoneId zone) {
         + (UNINFORMATIVE_REASONS.contains(reason) ? "" : " (" + reason + ")");
   }
 
-  /** Names the revert from its key, which ends with a pull request's number or a commit SHA. */
+  /**
+   * Returns the name of the reverting change, such as acme/shop#12. It is derived from that
+   * change's key, which ends with a pull request's number or a commit SHA.
+   */
   private String revertName() {
     String key = status.row().text("reverted_by");
     String id = key.substring(key.lastIndexOf(':') + 1);

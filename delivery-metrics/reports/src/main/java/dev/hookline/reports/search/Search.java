@@ -16,13 +16,19 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Searches one organisation. delivery-metrics/docs/search.md lists the accepted inputs. */
+/**
+ * Searches the changes, issues, deployments, incidents and webhook deliveries of one organisation.
+ * delivery-metrics/docs/search.md lists the accepted inputs.
+ */
 public final class Search {
 
   /** The maximum length of each list of a result. */
   public static final int MAX_RESULTS = 50;
 
-  /** Turns a reference such as shop#12 into acme/store#12, if acme/store was called shop. */
+  /**
+   * Resolves a reference that uses a former repository name. For example, it turns shop#12 into
+   * acme/store#12 if acme/store was once called shop.
+   */
   private static final String RENAMED =
       """
       SELECT concat(argMax(name, (version, name)), {number:String}) FROM repositories
@@ -81,7 +87,7 @@ public final class Search {
     Sql subjectsQuery = Sql.of(SUBJECTS).bind("org", org).bind("text", query.text());
     var deliveries = AsyncQuery.start(this::deliveries);
     if (query.isOnlyAnId() && !deliveries.get().isEmpty()) {
-      query.conditions().clear(); // spares the scans of all titles and commits
+      query.conditions().clear(); // avoids scanning all titles and commits
     }
     var subjects = AsyncQuery.start(() -> ResultRow.query(clickhouse, subjectsQuery));
     var commits = AsyncQuery.start(() -> matches(SearchTarget.DIRECT_COMMITS));
@@ -138,7 +144,9 @@ public final class Search {
     return query.mayBeId() ? log.find(query.text(), MAX_RESULTS + 1) : List.of();
   }
 
-  /** Returns the issue that has the searched key, or else the issues that match otherwise. */
+  /**
+   * Returns the issue whose key is the search text or, if there is none, all other matching issues.
+   */
   private List<ResultRow> issues() {
     List<ResultRow> withKey =
         query.issueKey() == null ? List.of() : matches(SearchTarget.ISSUES, SearchQuery.HAS_KEY);
@@ -150,14 +158,16 @@ public final class Search {
     return condition == null ? List.of() : matches(target, condition);
   }
 
-  /** Reads one row more than a result lists, to detect that the result is truncated. */
+  /**
+   * Returns the matching rows, up to one more than the limit so that truncation can be detected.
+   */
   private List<ResultRow> matches(SearchTarget target, String condition) {
     Sql select =
         target.newestMatches(condition).bindAll(query.parameters()).bind("renamed", renamed);
     return ResultRow.query(clickhouse, select.bind("org", org).bind("limit", MAX_RESULTS + 1));
   }
 
-  /** Maps each column to the record component of the same name. */
+  /** Converts rows into records, mapping each column to the component of the same name. */
   private static <T> List<T> convert(List<ResultRow> rows, Class<T> type) {
     return rows.stream()
         .limit(MAX_RESULTS)

@@ -25,7 +25,7 @@ record SearchQuery(
 
   static final String HAS_KEY = "issue_key = {key:String}";
 
-  // In each of these conditions the first test is cheap, and spares most rows the second test.
+  // Each of these conditions starts with a cheap test, so that most rows skip the expensive one.
   private static final String KEY_IN_TITLE =
       "positionCaseInsensitive(title, {key:String}) > 0 AND match(title, {word:String})";
   private static final String HAS_NUMBER =
@@ -37,7 +37,7 @@ record SearchQuery(
       "arrayExists(linked -> endsWith(linked, {number:String}) AND %s, issue_keys)"
           .formatted(isReference("linked"));
 
-  /** The maximum length of an event id. */
+  /** The maximum length of a search text, which equals the maximum length of an event id. */
   private static final int MAX_LENGTH = 255;
 
   private static final Pattern SPACE = Pattern.compile("[\\p{Z}\\p{Cc}]+");
@@ -57,7 +57,11 @@ record SearchQuery(
           "https?://[^/ ]+/([\\w./-]+?)(?:/-)?/(pulls?|merge_requests|issues|work_items|commit)/"
               + "([0-9a-f]+)(?:[/?#.].*)?");
 
-  /** {@link Search} binds {@code renamed}: the searched reference under today's names. */
+  /**
+   * Returns an SQL condition that an expression equals the searched reference, such as shop#12. The
+   * condition also matches the {@code renamed} parameter, which {@link Search} binds to the same
+   * reference with the repository's current name.
+   */
   private static String isReference(String expression) {
     return "(endsWith(lower(concat('/', %1$s)), {name:String}) OR has({renamed:Array(String)}, %1$s))"
         .formatted(expression);
@@ -106,7 +110,8 @@ record SearchQuery(
   }
 
   /**
-   * Returns whether an id of this length is unlikely to be also a key, a number or a commit's SHA.
+   * Returns whether the text's length suggests that it is an event or delivery id, rather than an
+   * issue key, a number or a full commit SHA.
    */
   boolean isOnlyAnId() {
     return text.length() >= 20 && text.length() != 40;
@@ -117,12 +122,18 @@ record SearchQuery(
     return parameters.getOrDefault("name", "").startsWith("/");
   }
 
-  /** Returns whether the text identifies this issue, so that all of its changes are found. */
+  /**
+   * Returns whether the text is the key or number of the given issue, in which case the search
+   * finds all changes that refer to the issue.
+   */
   boolean asksForIssue(String key) {
     return parameters.containsKey("number") || key.equals(issueKey());
   }
 
-  /** Matches a key, which must be a whole word in a title: SHOP-12 does not match SHOP-123. */
+  /**
+   * Creates the query for an issue key. In a title, the key must be a whole word, so SHOP-12 does
+   * not match SHOP-123.
+   */
   private static SearchQuery ofKey(String text, String key) {
     String upperKey = key.toUpperCase(Locale.ROOT);
     String word = "(?i)(^|[^a-z0-9])" + upperKey + "($|[^a-z0-9])";
@@ -132,7 +143,10 @@ record SearchQuery(
         .or(KEY_IN_TITLE, PULL_REQUESTS, DIRECT_COMMITS, ISSUES, INCIDENTS);
   }
 
-  /** Matches a number. The repository may lack its owner, or be empty for any repository. */
+  /**
+   * Creates the query for the number of a pull request or an issue. The repository may lack its
+   * owner, or be empty to match any repository.
+   */
   private static SearchQuery ofNumber(
       String text, String repository, String number, boolean isPullRequest, boolean isIssue) {
     String name =
@@ -149,7 +163,10 @@ record SearchQuery(
     return query;
   }
 
-  /** Matches titles that have all words. A single word may also be a SHA, a number or an id. */
+  /**
+   * Creates the query for titles that contain all the words. A single word may also match a commit
+   * SHA, a pull request's number or a deployment id.
+   */
   private static SearchQuery ofWords(String text, String term) {
     SearchQuery query = new SearchQuery(text, new HashMap<>(), new HashMap<>());
     StringJoiner hasAllWords = new StringJoiner(" AND ");

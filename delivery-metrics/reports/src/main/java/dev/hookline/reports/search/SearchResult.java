@@ -9,7 +9,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a search found, newest first. It names no person. Times are ISO 8601 in UTC.
+ * The matches of a search, newest first. The result contains no person's name. Times are ISO 8601
+ * in UTC.
  *
  * @param truncated whether a list has more matches than {@link Search#MAX_RESULTS}
  * @param message says why no change was found; null if a change was found, or if the other lists
@@ -26,7 +27,10 @@ public record SearchResult(
     List<Incident> incidents,
     List<Delivery> deliveries) {
 
-  /** A service or a team, as its kind says. The kind is also the name of its filter. */
+  /**
+   * A service or a team. The kind is {@code service} or {@code team}, which is also the name of the
+   * URL parameter that filters by it.
+   */
   public record Subject(String kind, String name) {}
 
   /** An issue, with a key such as SHOP-12 or acme/shop#12. */
@@ -38,13 +42,13 @@ public record SearchResult(
    *
    * @param key its change_key
    * @param name such as acme/shop#12 or acme/shop@0123abc
-   * @param since when the change got this state; null if that is unknown
+   * @param since when the change entered this state; null if that is unknown
    * @param summary the state in words, with its services and times
    * @param guess why its deployment is a guess, and what would make it certain; null if it is
    *     certain
-   * @param probablyLive whether the state live rests on that guess too
+   * @param probablyLive whether the "live" state also depends on that guess
    * @param revertedBy the key of its revert; null if there is none
-   * @param longestWait null if it has not waited
+   * @param longestWait null if the change never waited
    */
   @JsonNaming(SnakeCaseStrategy.class)
   public record Change(
@@ -63,7 +67,7 @@ public record SearchResult(
       @Nullable String revertedBy,
       @Nullable LongestWait longestWait) {}
 
-  /** A service that runs a change, with the first deployment that brought it. */
+  /** A service in which a change is live, with the first deployment that contained the change. */
   @JsonNaming(SnakeCaseStrategy.class)
   public record Live(String service, String since, String deploymentKey) {}
 
@@ -96,7 +100,7 @@ public record SearchResult(
   /**
    * A delivery of a webhook.
    *
-   * @param key source:event_id, which a conflict shares with the stored event
+   * @param key source:event_id; a conflict has the same key as the stored event
    * @param outcome stored, rejected or conflict
    * @param reason why it was rejected, such as malformed_body; null if it is stored
    */

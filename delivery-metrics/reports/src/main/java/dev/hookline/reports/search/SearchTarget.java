@@ -2,7 +2,7 @@ package dev.hookline.reports.search;
 
 import dev.hookline.clients.clickhouse.Sql;
 
-/** A kind of object that the search finds, with its table and the columns that it reads. */
+/** A kind of object that the search can find, with the table and the columns to read for it. */
 enum SearchTarget {
   PULL_REQUESTS(
       "fact_pull_requests",
@@ -31,8 +31,10 @@ enum SearchTarget {
       ifNull(succeeded_at, created_at) AS at""");
 
   /**
-   * The subquery reads only the columns of the condition, and merges nothing. The outer query then
-   * reads the few rows that the subquery found, and drops rows whose newest version does not match.
+   * Selects the newest matching rows in two steps, to avoid running FINAL over the whole table. The
+   * subquery finds candidates without FINAL, reading only the columns of the condition. The outer
+   * query reads those few rows with FINAL, and drops the ones whose newest version no longer
+   * matches.
    */
   private static final String NEWEST_MATCHES =
       """

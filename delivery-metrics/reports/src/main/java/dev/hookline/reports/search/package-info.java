@@ -1,4 +1,7 @@
-/** Finds issues, changes, deployments and incidents, for the page and {@code hookline where}. */
+/**
+ * Finds issues, changes, deployments and incidents, for the web page's search and for {@code
+ * hookline where}.
+ */
 @NullMarked
 package dev.hookline.reports.search;
 

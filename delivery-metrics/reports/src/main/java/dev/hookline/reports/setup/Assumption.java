@@ -5,14 +5,15 @@ import dev.hookline.panels.Cell;
 import java.util.List;
 
 /**
- * What Hookline takes one name in an organisation's data to mean, such as the environment prod.
+ * How Hookline interprets one name in an organisation's data, for example that the environment
+ * "prod" is production.
  *
- * @param count how many objects of the period have the name
+ * @param count how many objects in the time range have the name
  * @param countText the count with its noun, such as {@code 12 deployments}
- * @param meaning one or two sentences
- * @param decidedBy catalog, provider, default or nobody
- * @param doubtful whether a metric is probably wrong until the catalog decides
- * @param edits alternatives that change the meaning; empty if the catalog cannot change it
+ * @param meaning the interpretation, in one or two sentences
+ * @param decidedBy where the interpretation comes from: catalog, provider, default or nobody
+ * @param doubtful whether a metric is probably wrong until the catalog classifies the name
+ * @param edits alternative catalog edits that change the interpretation; empty if there are none
  */
 public record Assumption(
     String name,
@@ -23,7 +24,7 @@ public record Assumption(
     boolean doubtful,
     List<CatalogEdit> edits) {
 
-  /** A meaning, and who decided it. */
+  /** The interpretation of a name, and where that interpretation comes from. */
   record Meaning(String text, DecidedBy decidedBy, boolean isDoubtful) {}
 
   static Assumption of(

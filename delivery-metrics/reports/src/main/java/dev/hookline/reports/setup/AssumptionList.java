@@ -9,8 +9,8 @@ import java.util.List;
 /**
  * The assumptions about one kind of name, such as the environments.
  *
- * @param id names the list in a link, such as {@code environments}
- * @param words the doubtful assumptions first, and then the most frequent names. The page Setup
+ * @param id identifies the list in links, such as {@code environments}
+ * @param words the doubtful assumptions first, and then the most frequent names. The Setup page
  *     calls the names "your words".
  * @param omitted says which names are left out; empty if none is
  */
@@ -19,9 +19,9 @@ public record AssumptionList(
   static final int MAX_SIZE = 30;
 
   /**
-   * Sorts and cuts a list.
+   * Creates a list of at most {@link #MAX_SIZE} assumptions, with the doubtful ones first.
    *
-   * @param rows what the assumptions were made from; their query may have reached its limit
+   * @param rows the query result behind the assumptions, used to detect that it was truncated
    */
   static AssumptionList of(
       String id, String title, String about, List<Assumption> words, List<ResultRow> rows) {
@@ -43,7 +43,10 @@ public record AssumptionList(
     return new AssumptionList(id, title, about, listed, omitted.strip());
   }
 
-  /** Returns the sentence that follows a list of accounts; empty if the list names them. */
+  /**
+   * Returns a sentence that explains why a list does not name its accounts; empty if people are
+   * visible.
+   */
   static String accountsHint(PeopleVisibility people) {
     String hint = " This page hides people; 'hookline catalog suggest' names the accounts.";
     return people == PeopleVisibility.HIDDEN ? hint : "";

@@ -9,10 +9,11 @@ import java.util.Set;
 /**
  * Which repositories and services have deployments.
  *
- * @param deploying the repositories with a deployment that counts in the period. Older deployments
- *     say nothing about how a repository deploys today
+ * @param deploying the repositories with a counted deployment in the time range. Older deployments
+ *     are ignored, because they do not show how a repository deploys today
  * @param withStatuses the repositories that have ever had a deployment status, in any environment
- * @param repositoryByService the services with a deployment that counts, the busiest first
+ * @param repositoryByService the repository of each service that has a counted deployment, ordered
+ *     by descending number of deployments
  */
 record DeployedServices(
     Set<String> deploying, Set<String> withStatuses, Map<String, String> repositoryByService) {

@@ -14,13 +14,14 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Collects the names that an entry of {@code deployments} can count: workflows, and families of
- * tags. Repositories in which a name has the same meaning share one assumption and one edit.
+ * Builds the assumptions about workflows and tag families, which a rule in the catalog's {@code
+ * deployments} list can count as deployments. Repositories in which a name has the same meaning
+ * share one assumption and one edit.
  */
 final class RuleAssumptions {
   private static final int MAX_NAMED_REPOSITORIES = 3;
 
-  /** What a name means in a repository. */
+  /** Whether a workflow or tag family counts as a deployment in a repository, and why. */
   private enum Status {
     COUNTED("Counts as a deployment in %s.", DecidedBy.CATALOG),
     COUNTED_BY_DEFAULT(
@@ -38,12 +39,12 @@ final class RuleAssumptions {
     }
   }
 
-  /** A name in one repository. */
+  /** A workflow or tag family in one repository, with its number of runs or tags. */
   record Use(String name, String noun, String repository, long count) {}
 
   private record Key(String name, String noun, Status status) {}
 
-  /** A use, with the entries of {@code deployments} that its edit adds or removes. */
+  /** A {@link Use}, with the {@code deployments} rules that its suggested edit adds or removes. */
   private record Member(Use use, List<JsonNode> rules) {}
 
   private final Map<Key, List<Member>> groups = new LinkedHashMap<>();
@@ -59,7 +60,7 @@ final class RuleAssumptions {
     this.deployed = deployed;
   }
 
-  /** Starts an entry of {@code deployments}. */
+  /** Creates a {@code deployments} rule with only its {@code by} and {@code repository} keys. */
   static ObjectNode rule(String by, String repository) {
     return JsonNodeFactory.instance.objectNode().put("by", by).put("repository", repository);
   }
@@ -73,17 +74,21 @@ final class RuleAssumptions {
     add(use, Status.COUNTED, List.of(entryOf(rule)));
   }
 
-  /** Adds the main family of a clone. Any rule for tags turns that default off. */
+  /**
+   * Adds the tag family that counts by default in an imported clone. The suggested edit turns that
+   * default off, which any rule for tags does.
+   */
   void addCountedByDefault(Use use) {
     ObjectNode noTags = rule("tag", use.repository()).put("pattern", "!*");
     add(use, Status.COUNTED_BY_DEFAULT, withGeneralRules(use.repository(), List.of(noTags)));
   }
 
   /**
-   * Adds a name that does not count.
+   * Adds a workflow or tag family that does not count as a deployment.
    *
-   * @param looksLikeDeployment false if the name is not doubtful even where nothing else counts
-   * @param rules the entries that would count it
+   * @param looksLikeDeployment whether to mark it as doubtful if the repository has no other
+   *     deployments
+   * @param rules the rules that would make it count
    */
   void addUncounted(Use use, boolean looksLikeDeployment, List<JsonNode> rules) {
     Status status = looksLikeDeployment ? Status.MISSED : Status.UNLIKELY;
@@ -128,7 +133,11 @@ final class RuleAssumptions {
         List.of(edit));
   }
 
-  /** The first rule for a repository replaces the general rules there, so they are repeated. */
+  /**
+   * Returns the new rules, preceded by repository-specific copies of the general rules that apply
+   * now. The copies are needed because a repository with rules of its own no longer uses the
+   * general ones.
+   */
   private List<JsonNode> withGeneralRules(String repository, List<JsonNode> newRules) {
     List<JsonNode> rules = new ArrayList<>();
     for (Catalog.Rule rule : catalog.rulesFor(repository)) {

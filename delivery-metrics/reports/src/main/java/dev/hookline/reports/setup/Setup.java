@@ -15,8 +15,8 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Which events of an organisation have ever arrived, and which metrics lack the events they need.
- * It names no person.
+ * The connection state of an organisation: which kinds of events have ever arrived, and which
+ * metrics lack the events that they need. It contains no person's name.
  *
  * @param sources the sources that have events
  * @param steps how to connect each remaining source, configured sources first
@@ -24,25 +24,25 @@ import java.util.stream.Collectors;
 public record Setup(List<MetricState> metrics, List<SourceState> sources, List<Step> steps) {
 
   /**
-   * A group of metrics.
+   * Whether a group of metrics has data.
    *
-   * @param advice what the group lacks; empty if it has data
+   * @param advice what the group lacks, and how to supply it; empty if it has data
    */
   public record MetricState(String title, String advice) {}
 
   /**
-   * A source with events.
+   * A source from which events have arrived.
    *
    * @param note a limitation of the source; may be empty
    */
   public record SourceState(String name, String title, String note, List<KindState> kinds) {}
 
   /**
-   * A kind of events.
+   * What has arrived of one kind of event, such as pushes.
    *
-   * @param events how many are stored, formatted
-   * @param last when the last event was received, in UTC, or its hour if that is over 30 days ago;
-   *     empty if no event was received
+   * @param events the number of stored events, formatted
+   * @param last when the last event was received, in UTC. If that was over 30 days ago, it is the
+   *     hour in which the event happened. Empty if no event was received
    * @param advice what to do; empty if events have arrived
    */
   public record KindState(
@@ -57,8 +57,8 @@ public record Setup(List<MetricState> metrics, List<SourceState> sources, List<S
   public record Step(
       String title, String about, String command, boolean isConfigured, boolean feedsMetrics) {}
 
-  // The first table counts each event once. Only the second table knows when an event was received,
-  // and its skip index finds the recent events.
+  // The counts come from events_by_hour, which counts each event once. The time of receipt is only
+  // in the events themselves, where a skip index finds the recent ones.
   private static final String EVENTS =
       """
       WITH now64(3, 'UTC') - INTERVAL 30 DAY AS since
@@ -73,7 +73,7 @@ public record Setup(List<MetricState> metrics, List<SourceState> sources, List<S
       GROUP BY source, event_type ORDER BY total DESC LIMIT 500 BY source
       """;
 
-  /** Has a column for each {@link MetricGroup}, which is 1 if the group has data. */
+  /** Selects one column for each {@link MetricGroup}, which is 1 if the group has data. */
   private static final String HAS_DATA =
       """
       SELECT

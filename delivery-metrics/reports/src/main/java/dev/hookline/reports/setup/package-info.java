@@ -1,6 +1,6 @@
 /**
- * Finds what an organisation's metrics assume and which data they lack, for the page Setup and
- * {@code catalog suggest}.
+ * Finds the assumptions behind an organisation's metrics and the data that they lack, for the Setup
+ * page and {@code hookline catalog suggest}.
  */
 @NullMarked
 package dev.hookline.reports.setup;

@@ -9,11 +9,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * All facts that the page of one change shows.
+ * The rows that the page of one change is built from.
  *
- * @param revert the change that reverted this change; may be missing
- * @param ticketStarts the transitions of the tickets into progress
- * @param reviewerLogins by person; empty if people are hidden
+ * @param revert the change that reverted this change; {@link ResultRow#MISSING} if there is none
+ * @param ticketStarts the transitions of the tickets to an "in progress" status
+ * @param reviewerLogins the login of each reviewer, keyed by person; empty if people are hidden
  */
 record ChangeRecords(
     ChangeStatus status,
@@ -25,7 +25,7 @@ record ChangeRecords(
     List<ResultRow> runs,
     List<ResultRow> incidents) {
 
-  /** Reads the facts with concurrent queries. Returns nothing for an unknown key. */
+  /** Reads the rows with concurrent queries. Returns empty if no change has this key. */
   static Optional<ChangeRecords> read(
       FactQueries facts, String key, PeopleVisibility people, Instant now) {
     var pullRequestQuery = AsyncQuery.start(() -> facts.pullRequest(key));

@@ -31,7 +31,7 @@ public enum ChangeState {
     return name().toLowerCase(Locale.ROOT).replace('_', ' ');
   }
 
-  /** Returns the tag that the web page shows. */
+  /** Returns the label and the colour level with which the web page shows this state. */
   public Status tag() {
     return new Status(title, level);
   }

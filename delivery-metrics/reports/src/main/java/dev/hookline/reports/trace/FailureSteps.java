@@ -5,11 +5,13 @@ import dev.hookline.reports.trace.TimelineBuilder.Label;
 import java.time.Instant;
 import java.util.List;
 
-/** Adds the failure of a deployment, and its incidents, to the timeline of any trace page. */
+/** Adds a deployment's failure, recovery and incidents to a timeline. */
 final class FailureSteps {
   private FailureSteps() {}
 
-  /** Completes the sentence "It ...". */
+  /**
+   * Describes how a deployment failed, as a phrase that follows "it", such as "was rolled back".
+   */
   static String phrase(ResultRow deployment) {
     return switch (deployment.text("failure")) {
       case "incident" ->
@@ -23,17 +25,23 @@ final class FailureSteps {
     };
   }
 
-  /** Completes the sentence "It failed, and ..." for a deployment without a time of recovery. */
+  /** Returns the phrase that follows "It failed, and" for a deployment without a recovery time. */
   static String withoutRecovery(ResultRow deployment) {
     return hasEvents(deployment) ? "has not recovered yet" : "its recovery time is not known";
   }
 
-  /** Returns whether events show that a deployment failed, and not only a correction. */
+  /**
+   * Returns whether a deployment failed according to events, rather than only by a correction in
+   * the catalog.
+   */
   static boolean hasEvents(ResultRow deployment) {
     return deployment.isTrue("failed") && !deployment.text("failure").equals("correction");
   }
 
-  /** Adds the recovery time of a deployment, if events show that it failed. */
+  /**
+   * Adds the span from a deployment to its recovery, and the steps in between. Does nothing unless
+   * events show that the deployment failed.
+   */
   static void addTo(TimelineBuilder timeline, ResultRow deployment) {
     if (!hasEvents(deployment)) {
       return;

@@ -13,9 +13,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** A linear axis from {@code from} at position 0 to the later {@code to} at position 1. */
+/**
+ * A linear time axis that maps {@code from} to position 0 and the later {@code to} to position 1.
+ */
 record TimeAxis(Instant from, Instant to, ZoneId zone) {
-  /** On a longer axis a weekend is a few pixels wide. */
+  /**
+   * The longest axis on which weekends are shaded. Beyond that, they are only a few pixels wide.
+   */
   private static final Duration MAX_SHADED = Duration.ofDays(200);
 
   private static final int MAX_TICKS = 10;
@@ -56,7 +60,9 @@ record TimeAxis(Instant from, Instant to, ZoneId zone) {
     return length().compareTo(MAX_SHADED) <= 0;
   }
 
-  /** Returns each Saturday and Sunday on the axis as one range; none if they are not shaded. */
+  /**
+   * Returns one range for each weekend on the axis, or none if the axis is too long to shade them.
+   */
   List<TimelineBuilder.Range> weekends() {
     List<TimelineBuilder.Range> weekends = new ArrayList<>();
     LocalDate saturday =
@@ -71,7 +77,8 @@ record TimeAxis(Instant from, Instant to, ZoneId zone) {
   }
 
   /**
-   * Returns labels at round local times. On an axis of hours, midnight is labelled with its day.
+   * Returns the axis labels, placed at round local times. If the labels are times of day, midnight
+   * is labelled with the date instead.
    */
   List<TimelineBuilder.Tick> ticks() {
     Interval interval =

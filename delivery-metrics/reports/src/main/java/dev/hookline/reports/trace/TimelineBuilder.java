@@ -15,7 +15,8 @@ public final class TimelineBuilder {
   private static final Duration MIN_LENGTH = Duration.ofMinutes(2);
 
   /**
-   * What timeline.js draws. A position runs from 0 at the left to 1 at the right.
+   * A finished timeline, as timeline.js draws it. Positions run from 0 at the left to 1 at the
+   * right.
    *
    * @param span the first and last time of the axis, in words
    * @param notes what is unknown, cut off or left out
@@ -31,19 +32,22 @@ public final class TimelineBuilder {
   /** A label of the axis. */
   public record Tick(double at, String text) {}
 
-  /** Two positions. */
+  /** A section of the axis between two positions. */
   public record Range(double from, double to) {}
 
   /**
-   * A row of the drawing.
+   * A row of the timeline.
    *
-   * @param kind ticket, coding, pickup, review, deploy, failure, reviews, runs, event or change.
-   *     The level of a change's bar is the kind of its wait
-   * @param value its duration or count
+   * @param kind ticket, coding, pickup, review, deploy, failure, reviews, runs, event or change. In
+   *     a lane of kind change, each bar's level is the kind of its wait, such as review
+   * @param value the lane's duration or count, as text
    */
   public record Lane(String kind, Label label, String value, boolean longest, List<Bar> bars) {}
 
-  /** The name of a lane, with a second line and a link as in {@link TracePage}. */
+  /**
+   * The text of a lane or a step, with an optional second line, and an optional link in the format
+   * that {@link TracePage} describes.
+   */
   public record Label(String text, String detail, String link) {
     Label(String text) {
       this(text, "", "");
@@ -54,7 +58,9 @@ public final class TimelineBuilder {
     }
   }
 
-  /** A wait, a run or a moment. It is cut where it goes beyond the axis. */
+  /**
+   * A bar in a lane, which shows a wait, a CI run or a point in time. It is clipped to the axis.
+   */
   public record Bar(
       double from,
       double to,
@@ -65,7 +71,7 @@ public final class TimelineBuilder {
       boolean cutRight) {}
 
   /**
-   * Something that happened.
+   * An entry in the timeline's chronological list of events.
    *
    * @param gap the time since the previous step
    */
@@ -89,7 +95,10 @@ public final class TimelineBuilder {
     this.wording = wording;
   }
 
-  /** Keeps a time on the axis. Null means now. Bars far from all focused times are cut off. */
+  /**
+   * Makes sure that the axis includes a time, where null means now. Bars that reach far beyond all
+   * such times are clipped.
+   */
   void focusOn(@Nullable Instant time) {
     focusedTimes.add(time == null ? wording.now() : time);
   }
@@ -98,13 +107,14 @@ public final class TimelineBuilder {
     tracks.add(new Track(kind, label, value, longest, periods));
   }
 
-  /** Adds a lane with one wait, which still runs if it has no end. */
+  /** Adds a lane with a single wait. A null end means that the wait is ongoing. */
   void addWait(String kind, Label label, Instant from, @Nullable Instant to) {
     addLane(kind, label, List.of(period(from, to)));
   }
 
   /**
-   * Adds a lane with the time that its periods cover. They must be in the order of their starts.
+   * Adds a lane whose value is the total time that its periods cover, counting overlaps once. The
+   * periods must be sorted by their start.
    */
   void addLane(String kind, Label label, List<Period> periods) {
     long seconds = 0;
@@ -142,7 +152,7 @@ public final class TimelineBuilder {
     notes.add(note);
   }
 
-  /** Lays everything out. At least one time must have the focus. */
+  /** Lays out the timeline. {@link #focusOn} must have been called at least once. */
   Drawing draw() {
     TimeAxis axis = axis();
     List<Lane> lanes = new ArrayList<>();
@@ -168,7 +178,7 @@ public final class TimelineBuilder {
     Instant last = Collections.max(focusedTimes);
     Duration focus = Collections.max(List.of(Duration.between(first, last), MIN_LENGTH));
     List<Instant> times = new ArrayList<>(List.of(first, first.plus(focus)));
-    // Other bars may extend the axis by the focused length on each side.
+    // Bars outside the focused span may extend the axis by up to that span's length on each side.
     Instant min = first.minus(focus);
     Instant max = first.plus(focus.multipliedBy(2));
     List<Instant> barEnds =

@@ -3,16 +3,18 @@ package dev.hookline.reports.trace;
 import java.util.List;
 
 /**
- * What trace.js shows of one object. A text that does not apply is empty.
+ * The content of the page of a change, deployment, incident or issue, which trace.js renders. Texts
+ * that do not apply are empty.
  *
  * <p>A link is {@code change:KEY}, {@code deployment:KEY}, {@code incident:KEY}, {@code issue:KEY},
- * {@code service:NAME}, {@code team:NAME}, or an HTTP URL. A level is good, warning, bad or empty.
+ * {@code service:NAME}, {@code team:NAME}, or an HTTP URL. A level selects a colour, and is good,
+ * warning, bad or empty.
  *
  * @param name such as {@code acme/shop#12}
- * @param answer one sentence about its state
- * @param url its page at the provider
- * @param entity the {@code entity_id} of its events
- * @param corrections the lines that would correct it
+ * @param answer a short summary of the object's state
+ * @param url the object's page at the provider
+ * @param entity the {@code entity_id} of the object's events
+ * @param corrections suggested catalog lines that would correct the object
  */
 public record TracePage(
     String name,
@@ -26,7 +28,7 @@ public record TracePage(
     List<Section> sections,
     List<Offer> corrections) {
 
-  /** A state in a word or two. */
+  /** A short status label, such as "Live", with the level that selects its colour. */
   public record Status(String text, String level) {}
 
   /** A text that may link to another page. */
@@ -42,19 +44,24 @@ public record TracePage(
       return new Property(label, text.isEmpty() ? List.of() : List.of(new Text(text, link)));
     }
 
-    /** Links each name as {@code kind:name}. */
+    /** Creates a property with one value for each name, which links to {@code kind:name}. */
     static Property linking(String label, String kind, List<String> names) {
       return new Property(
           label, names.stream().map(name -> new Text(name, kind + ":" + name)).toList());
     }
   }
 
-  /** A line for the catalog's list {@code corrections}, and the claim that the line makes. */
+  /**
+   * A suggested line for the catalog's {@code corrections} list, with what it would assert, such as
+   * "It did not fail".
+   */
   public record Offer(String claim, String line) {}
 
-  /** Another object in a list. */
+  /** A list entry that links to another object. */
   public record Item(String name, String link, String title, Status status, String detail) {}
 
-  /** A list of objects. The note says why it is empty, or what it leaves out. */
+  /**
+   * A titled list of related objects. The note says why the list is empty, or what it leaves out.
+   */
   public record Section(String title, List<Item> items, String note) {}
 }

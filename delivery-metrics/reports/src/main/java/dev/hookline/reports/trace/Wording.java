@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Puts times, names and reasons into words, for a reader in one time zone. */
+/** Formats times, names and reasons for display, with times in the given zone. */
 public record Wording(ZoneId zone, Instant now) {
   private static final DateTimeFormatter THIS_YEAR =
       DateTimeFormatter.ofPattern("EEE d MMM, HH:mm", Locale.US);
@@ -26,7 +26,7 @@ public record Wording(ZoneId zone, Instant now) {
   private static final int MAX_NAMES = 3;
   private static final int MAX_LISTED_NAMES = 5;
 
-  /** The values of {@code why_not} that do not explain themselves. */
+  /** Explanations for the values of {@code why_not} that are not self-explanatory. */
   private static final Map<String, String> REASONS =
       Map.ofEntries(
           entry("promotion", "it moves merged changes to another branch"),
@@ -56,7 +56,7 @@ public record Wording(ZoneId zone, Instant now) {
     return (local.getYear() == now.atZone(zone).getYear() ? THIS_YEAR : OTHER_YEAR).format(local);
   }
 
-  /** Returns " since" with the time of the last deployment; empty if there is none. */
+  /** Returns " since " followed by the time of the latest deployment; empty if there is none. */
   String since(Stream<ResultRow> deployments) {
     return deployments
         .map(deployment -> deployment.time("live_at"))
@@ -92,7 +92,7 @@ public record Wording(ZoneId zone, Instant now) {
         : String.join(", ", names);
   }
 
-  /** Says whether the metrics count a row, and why not. */
+  /** Returns "Counted" if the metrics count a row, and otherwise "Not counted" with the reason. */
   static String counted(ResultRow row) {
     if (row.isTrue("counted")) {
       return "Counted";
@@ -103,7 +103,10 @@ public record Wording(ZoneId zone, Instant now) {
         : "Not counted: " + REASONS.getOrDefault(reason, reason);
   }
 
-  /** Returns a further sentence with the reason of a row's correction; empty if it has none. */
+  /**
+   * Returns a sentence to append that quotes the reason for a row's correction; empty if the row
+   * has no correction.
+   */
   static String correction(ResultRow row) {
     return row.has("correction")
         ? " Corrected in the catalog: “" + row.text("correction") + "”"

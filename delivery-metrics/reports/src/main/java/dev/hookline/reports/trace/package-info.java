@@ -1,4 +1,4 @@
-/** The pages of one change, one deployment and one incident. */
+/** Builds the detail pages of changes, issues, deployments and incidents, with their timelines. */
 @NullMarked
 package dev.hookline.reports.trace;
 

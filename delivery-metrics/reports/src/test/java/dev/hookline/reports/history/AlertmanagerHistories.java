@@ -1,6 +1,6 @@
 package dev.hookline.reports.history;
 
-/** Alerts of Alertmanager, and the deployments that they fail. */
+/** Test histories in which Alertmanager's alerts mark deployments as failed. */
 final class AlertmanagerHistories {
 
   private AlertmanagerHistories() {}

@@ -37,7 +37,9 @@ class BrokenPayloadsIT {
       Checkout.root().resolve("common/providers/src/test/resources/dev/hookline/provider/jira");
   private static final Instant NOW = Instant.parse("2026-03-31T00:00:00Z");
 
-  /** JSON in place of any value; an empty text removes the field. */
+  /**
+   * The JSON values that are put in place of a field's value. An empty string removes the field.
+   */
   private static final List<String> FAULTS =
       List.of(
           "",
@@ -60,7 +62,10 @@ class BrokenPayloadsIT {
   /** One value in this many is replaced. */
   private static final int RARITY = 25;
 
-  /** Variants of one body replace each other within an organisation, so there are many. */
+  /**
+   * The number of organisations. Many are needed, because variants of the same body would overwrite
+   * each other within one organisation.
+   */
   private static final int ORGANISATIONS = 32;
 
   private static final int ROWS_AT_ONCE = 1000;

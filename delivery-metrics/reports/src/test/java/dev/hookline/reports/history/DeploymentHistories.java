@@ -9,7 +9,7 @@ import dev.hookline.simulator.organisation.SimulatedPullRequest;
 import dev.hookline.simulator.organisation.SimulatedPullRequest.MergeMethod;
 import dev.hookline.simulator.organisation.SimulatedWorkflowRun;
 
-/** Which deployments count, which failed, and when they recovered. */
+/** Test histories about which deployments count, which failed, and when they recovered. */
 final class DeploymentHistories {
 
   private static final String FAILURES =

@@ -20,7 +20,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-/** A migrated database with events that no job wrote. */
+/** A migrated test database into which events are inserted directly, without the Flink job. */
 public final class EventDatabase {
 
   private final HttpClient http = HttpClient.newHttpClient();
@@ -55,7 +55,7 @@ public final class EventDatabase {
             name));
   }
 
-  /** Runs a statement and returns its lines, with blanks between the columns and - for NULL. */
+  /** Runs a statement and returns its rows, with spaces between the columns and "-" for NULL. */
   public List<String> run(String sql) {
     return ask(sql, "").lines().map(line -> line.replace('\t', ' ')).toList();
   }

@@ -1,6 +1,6 @@
 package dev.hookline.reports.history;
 
-/** Merge requests, pipelines, deployments and issues of GitLab. */
+/** Test histories with GitLab's merge requests, pipelines, deployments and issues. */
 final class GitLabHistories {
 
   private GitLabHistories() {}

@@ -32,7 +32,8 @@ record GitLabProject(GoldenHistory history) {
   }
 
   /**
-   * Changes the merge request that was opened as a draft at {@code 2 09:00}. Its last commit is b1.
+   * Sends an update of the merge request, which was opened as a draft at {@code 2 09:00} and whose
+   * last commit is b1.
    */
   void mergeRequest(String at, String action, String state, String changes) {
     send(
@@ -41,7 +42,7 @@ record GitLabProject(GoldenHistory history) {
         mergeRequestFields(AUTHOR, at, action, state) + ",'changes':" + changes);
   }
 
-  /** Approves it, which leaves its updated_at at {@code 2 10:00}. */
+  /** Sends an approval event for the merge request. Its updated_at stays at {@code 2 10:00}. */
   void approve(String at, String action) {
     send("merge_request", at, mergeRequestFields(REVIEWER, "2 10:00", action, "opened"));
   }
@@ -68,7 +69,7 @@ record GitLabProject(GoldenHistory history) {
             .formatted(AUTHOR, id, status, LOCAL.format(GoldenHistory.at(at)), sha));
   }
 
-  /** Changes a pipeline that was created at {@code 2 09:00}. */
+  /** Sends a status update of a pipeline that was created at {@code 2 09:00}. */
   void pipeline(String at, int id, String status) {
     String finished =
         status.equals("running") ? "null" : "'" + UTC.format(GoldenHistory.at(at)) + "'";
@@ -82,7 +83,7 @@ record GitLabProject(GoldenHistory history) {
             .formatted(AUTHOR, id, status, finished));
   }
 
-  /** Changes the incident that was opened at {@code 3 09:00}. */
+  /** Sends an update of the incident that was opened at {@code 3 09:00}. */
   void incident(String at, String action, String state, String description) {
     send(
         "work_item",

@@ -32,8 +32,9 @@ import java.util.Random;
 import java.util.function.UnaryOperator;
 
 /**
- * What happened in a small company, and what the views must say about it. Times are written as day
- * of March 2026 and time in UTC: {@code 2 09:30}. The 2nd is a Monday.
+ * A test scenario: the webhooks of a small company, and the rows that the views must return for
+ * them. Times are written as the day of March 2026 and the time in UTC, such as {@code 2 09:30}.
+ * The 2nd is a Monday.
  */
 final class GoldenHistory {
 
@@ -55,7 +56,7 @@ final class GoldenHistory {
   /**
    * Starts a history.
    *
-   * @param id another one for each history, so that no ids are shared
+   * @param id must differ between histories, so that they share no object ids
    */
   GoldenHistory(String org, long id) {
     this.org = org;
@@ -67,7 +68,7 @@ final class GoldenHistory {
     this.shop = company.repository("shop");
   }
 
-  /** The time of a text such as {@code 2 09:30}. */
+  /** Parses a time such as {@code 2 09:30}. */
   static Instant at(String dayAndTime) {
     return TIME.parse("2026-03-" + dayAndTime, Instant::from);
   }
@@ -88,7 +89,7 @@ final class GoldenHistory {
     return shop.pullRequest(ada, at(at), branch, commit(at, files));
   }
 
-  /** The same as a draft. */
+  /** Like {@link #open}, but opens the pull request as a draft. */
   SimulatedPullRequest openDraft(String at, String branch) {
     return shop.draftPullRequest(ada, at(at), branch, commit(at));
   }
@@ -123,7 +124,7 @@ final class GoldenHistory {
     webhooks.removeIf(webhook -> webhook.eventType().equals(eventType));
   }
 
-  /** Gives an issue a text in all webhooks so far. */
+  /** Sets an issue's description in all webhooks so far. */
   void describe(SimulatedIssue issue, String text) {
     String url = "\"html_url\":\"" + issue.url() + "\"";
     replace(url, url + ",\"body\":\"" + text + "\"");
@@ -147,27 +148,28 @@ final class GoldenHistory {
   }
 
   /**
-   * Adds a query and its rows.
+   * Adds a query and its expected rows.
    *
-   * @param sql may name a view as {@code FROM v_pull_requests}, which is this organisation's part
-   * @param rows columns with a blank between them; - for NULL; times as in {@link #at}
+   * @param sql a view that is written as {@code FROM v_pull_requests} is filtered to this
+   *     organisation
+   * @param rows each with spaces between the columns, "-" for NULL, and times as in {@link #at}
    */
   void expect(String sql, String... rows) {
     expected.put(sql, List.of(rows));
   }
 
-  /** Adds the DORA metrics of a time and their rows. */
+  /** Adds a query of {@code v_dora} with the given arguments, and its expected rows. */
   void expectDora(String columns, String arguments, String... rows) {
     expected.put(
         "SELECT %s FROM v_dora(org = '%s', %s)".formatted(columns, org, arguments), List.of(rows));
   }
 
-  /** Adds columns of a panel for all of March, and their rows. */
+  /** Adds a query of a panel's columns for all of March, and its expected rows. */
   void expectPanel(String name, String columns, String... rows) {
     expect(ofMarch(columns, Panels.all().get(name).sql()), rows);
   }
 
-  /** The same for the candidates of a metric. */
+  /** Like {@link #expectPanel}, but for the candidates in a metric's explanation. */
   void expectExplanation(String metric, String columns, String... rows) {
     expect(ofMarch(columns, Panels.explanations().get(metric).sql()), rows);
   }
@@ -200,7 +202,7 @@ final class GoldenHistory {
     return expected;
   }
 
-  /** The rows of a query, in the form of the expected ones. */
+  /** Runs a query, and returns its rows in the format of the expected rows. */
   List<String> rows(EventDatabase database, String sql) {
     String mine =
         sql.replaceAll(
@@ -212,17 +214,18 @@ final class GoldenHistory {
   }
 
   /**
-   * The events in the order in which they were sent.
+   * Returns the events in the order in which they were sent.
    *
-   * @param organisation in whose name they were received
+   * @param organisation the organisation that receives them
    */
   List<NormalizedEvent> events(String organisation) {
     return webhooks.stream().map(webhook -> event(organisation, webhook, webhook.at())).toList();
   }
 
   /**
-   * The same events, each received up to three times and up to three days late. An event without a
-   * time of its own happened when it was received first, so that is not late.
+   * Returns the same events as {@link #events}, but each received up to three times and up to three
+   * days late. The first delivery of an event without a time in its payload is not delayed, because
+   * its time of receipt is its event time.
    */
   List<NormalizedEvent> lateEvents(String organisation, Random random) {
     List<NormalizedEvent> events = new ArrayList<>();
@@ -244,7 +247,7 @@ final class GoldenHistory {
     return webhooks;
   }
 
-  /** Does what the job does with a webhook. */
+  /** Normalizes a webhook as the job does. */
   static NormalizeResult normalize(String organisation, Webhook webhook, Instant receivedAt) {
     return Bodies.NORMALIZER.normalize(
         new WebhookRecord(

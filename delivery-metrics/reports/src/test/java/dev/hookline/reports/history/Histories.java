@@ -4,7 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** All histories, by what each one shows. */
+/** The collection of all test histories, keyed by a description of what each one shows. */
 final class Histories {
 
   private final Map<String, GoldenHistory> byName = new LinkedHashMap<>();
@@ -24,7 +24,7 @@ final class Histories {
     return histories.byName;
   }
 
-  /** Lets the story happen in an organisation of its own. */
+  /** Adds a history by playing the story in a new organisation. */
   void add(String name, Consumer<GoldenHistory> story) {
     int id = byName.size() + 1;
     GoldenHistory history = new GoldenHistory("company" + id, id);

@@ -11,7 +11,7 @@ import dev.hookline.simulator.organisation.SimulatedWorkflowRun;
 import java.time.Instant;
 import java.util.List;
 
-/** Issues of GitHub and Jira, and runs of workflows. */
+/** Test histories with issues of GitHub and Jira, and with workflow runs. */
 final class IssueHistories {
 
   private static final String ISSUES =

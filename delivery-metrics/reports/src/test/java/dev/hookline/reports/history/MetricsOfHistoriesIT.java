@@ -19,8 +19,8 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * Each history is sent as webhooks, and each metric of it was worked out by hand. A copy of each
- * history arrives in another order, late and partly twice.
+ * Sends each history as webhooks, and compares the metrics with values that were worked out by
+ * hand. A copy of each history arrives out of order, late and with duplicates.
  */
 class MetricsOfHistoriesIT {
 
@@ -66,7 +66,7 @@ class MetricsOfHistoriesIT {
         .map(named -> DynamicTest.dynamicTest(named.getKey(), () -> check(named.getValue())));
   }
 
-  /** All tables and views with objects and facts. */
+  /** Compares the original and the shuffled copy in every table and view with objects or facts. */
   @TestFactory
   Stream<DynamicTest> orderDelaysAndRepetitionsChangeNothing() {
     return database

@@ -7,7 +7,10 @@ import dev.hookline.simulator.organisation.SimulatedPullRequest.MergeMethod;
 import dev.hookline.simulator.organisation.Team;
 import dev.hookline.simulator.organisation.User;
 
-/** Which team a change or a deployment counts for, and who must act on a pull request. */
+/**
+ * Test histories about which team a change or deployment counts for, and who must act on a pull
+ * request.
+ */
 final class OwnershipHistories {
 
   private static final String TEAMS = "SELECT teams FROM v_pull_requests ORDER BY number";

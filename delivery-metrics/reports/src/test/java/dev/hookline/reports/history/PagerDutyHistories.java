@@ -1,6 +1,6 @@
 package dev.hookline.reports.history;
 
-/** Incidents of PagerDuty, and the deployments that they fail. */
+/** Test histories in which PagerDuty's incidents mark deployments as failed. */
 final class PagerDutyHistories {
 
   private static final String DEPLOYMENTS =

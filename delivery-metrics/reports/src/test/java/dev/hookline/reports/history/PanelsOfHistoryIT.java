@@ -81,7 +81,8 @@ class PanelsOfHistoryIT {
   @Test
   void everyPanelHasRows() {
     for (Panel panel : Panels.all().values()) {
-      // nothing was rejected, audited, reconciled or tested here, and all may be live
+      // These panels may be empty: nothing was rejected, audited, reconciled or tested for
+      // findings, and all changes may be live.
       if (!Set.of("rejected-events", "audits", "completeness", "findings", "not-yet-live")
           .contains(panel.name())) {
         assertThat(database.read(panel.sql(), ALL)).as(panel.name()).isNotEmpty();
@@ -89,7 +90,7 @@ class PanelsOfHistoryIT {
     }
   }
 
-  /** Analysts' tools use this driver, and it has its own reader for each type. */
+  /** Analysts' tools use the JDBC driver, which has its own decoder for each column type. */
   @Test
   void theAnalystReadsEveryViewThroughJdbc() throws SQLException {
     EmbeddedClickHouse server = STACK.clickHouse();
@@ -224,7 +225,7 @@ class PanelsOfHistoryIT {
         .containsExactly(early.get(10));
   }
 
-  /** All of the time is in one year, so the charts have one row. */
+  /** All events lie within one year, so each chart by year has a single row. */
   @Test
   void theChartsAreTheTotalsOfTheirExplanations() {
     Map<String, String> year = with(ALL, "period", "year");
@@ -296,7 +297,7 @@ class PanelsOfHistoryIT {
         .containsExactly(List.of("1", "0"));
   }
 
-  /** A direct commit has a page, but is no entity. */
+  /** A direct commit is the exception, because it has a URL but no entity id. */
   @Test
   void everyCandidateIsAnObjectOfAnEvent() {
     for (Explanation explanation : Panels.explanations().values()) {
@@ -333,7 +334,10 @@ class PanelsOfHistoryIT {
         .get(0);
   }
 
-  /** The repository and the team with the most pull requests, by days of India. */
+  /**
+   * Returns parameters that select the repository and the team with the most pull requests, by day
+   * in India's time zone.
+   */
   private static Map<String, String> filtered() {
     List<String> most =
         database

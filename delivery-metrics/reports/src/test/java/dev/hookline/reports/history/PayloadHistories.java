@@ -8,7 +8,10 @@ import dev.hookline.simulator.organisation.User;
 import dev.hookline.simulator.organisation.Webhook;
 import java.util.List;
 
-/** Unusual accounts, and bodies that differ from those of github.com and Jira Cloud. */
+/**
+ * Test histories with unusual accounts, and with payloads that differ from those of github.com and
+ * Jira Cloud.
+ */
 final class PayloadHistories {
 
   private PayloadHistories() {}

@@ -4,7 +4,7 @@ import static dev.hookline.reports.history.GoldenHistory.at;
 
 import dev.hookline.simulator.organisation.SimulatedRepository;
 
-/** The DORA metrics of days and weeks. */
+/** Test histories for the DORA metrics by day and by week. */
 final class PeriodHistories {
 
   private static final String MARCH =

@@ -8,7 +8,10 @@ import dev.hookline.simulator.organisation.SimulatedPullRequest.MergeMethod;
 import dev.hookline.simulator.organisation.Team;
 import dev.hookline.simulator.organisation.User;
 
-/** When pull requests were ready, reviewed, merged and deployed, and whose they are. */
+/**
+ * Test histories about when pull requests were ready, reviewed, merged and deployed, and who
+ * authored them.
+ */
 final class PullRequestHistories {
 
   private static final String LINKS =

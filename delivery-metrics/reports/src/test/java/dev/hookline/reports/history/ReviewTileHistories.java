@@ -5,7 +5,7 @@ import static dev.hookline.reports.history.GoldenHistory.at;
 import dev.hookline.simulator.organisation.SimulatedPullRequest;
 import dev.hookline.simulator.organisation.SimulatedPullRequest.MergeMethod;
 
-/** Which pull requests the tiles and panels about reviews leave out. */
+/** Test histories about which pull requests the review metrics leave out. */
 final class ReviewTileHistories {
   private ReviewTileHistories() {}
 
@@ -90,7 +90,10 @@ final class ReviewTileHistories {
     expectTiles(h, "2 3600 2 7200 2 0 2");
   }
 
-  /** A row of age 2 lets a tile compare its count with the previous period. */
+  /**
+   * Adds a merge from before the previous period (age 2), which allows a count to be compared with
+   * the previous period.
+   */
   private static void oldMerge(GoldenHistory h) {
     SimulatedPullRequest old = h.open("2 09:00", "old");
     connect(h);
@@ -106,7 +109,7 @@ final class ReviewTileHistories {
     h.expectPanel("size", "pull_requests, without_review_share", "1 -");
   }
 
-  /** Adds the webhook only now, so no earlier event is received. */
+  /** Simulates connecting the webhook only now, by discarding all earlier events. */
   private static void connect(GoldenHistory h) {
     h.webhooks().clear();
   }

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Combines the runs of a commit. */
+/** Tests how the CI runs of a commit are combined into one result. */
 class CommitChecksIT {
   @RegisterExtension
   static final ServersExtension SERVERS = ServersExtension.with(ServerType.CLICKHOUSE);
@@ -32,7 +32,10 @@ class CommitChecksIT {
           ('passed', 12, 1, 'schedule', 'failure', 999), ('only manual', 13, 1, 'workflow_dispatch', 'success', 9))
       """;
 
-  /** The third value is the minute in which the attempt started. */
+  /**
+   * Runs that were repeated for the same commit. The third value is the minute in which the attempt
+   * started.
+   */
   private static final String REPEATED_RUNS =
       """
       INSERT INTO fact_workflow_runs (org, row_id, workflow, started_at, head_sha, run_id, attempt, workflow_id, event, conclusion, run_seconds)

@@ -21,7 +21,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** When the worker computes the findings. Each poll advances the test's clock by one interval. */
+/**
+ * Tests when the worker computes the findings. Each poll advances the test's clock by one interval.
+ */
 class FindingSchedulerIT {
 
   @RegisterExtension
@@ -33,7 +35,7 @@ class FindingSchedulerIT {
 
   private final FindingScheduler scheduler = new FindingScheduler(client);
 
-  /** It is later than the server's clock, by which a recovery is dated. */
+  /** The test's clock. It is ahead of the server's clock, which provides the time of a recovery. */
   private Instant now = Instant.now().truncatedTo(ChronoUnit.DAYS).plus(Duration.ofDays(2));
 
   private Duration factsLag = Duration.ZERO;

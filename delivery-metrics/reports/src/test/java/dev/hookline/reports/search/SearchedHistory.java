@@ -12,7 +12,10 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A team whose issue SHOP-1 has a pull request in each state. SHOP-2 has none. */
+/**
+ * The test data for the search. The issue SHOP-1 has a pull request in each state, and SHOP-2 has
+ * none.
+ */
 final class SearchedHistory {
 
   static final String HOSTILE = "100% of a_b \\n 'x' \"y\" {org:String} Größe";
@@ -22,7 +25,9 @@ final class SearchedHistory {
   private final User ada = team.user("ada");
   private final SimulatedRepository shop = team.repository("shop");
 
-  /** A commit of pull request 1 that the squash left on its branch. */
+  /**
+   * A commit of pull request 1 that is only on its branch, because the pull request was squashed.
+   */
   final SimulatedCommit inside = commit(0, "Round prices");
 
   SearchedHistory() {
@@ -56,7 +61,7 @@ final class SearchedHistory {
     }
   }
 
-  /** In a repository of its own, so that the deployments bring no other change. */
+  /** Adds a rollback, in a separate repository so that its deployments contain no other change. */
   private void rollBack() {
     SimulatedRepository cart = team.repository("cart");
     SimulatedCommit good = cart.commit(ada, hour(1), "a");
@@ -86,11 +91,14 @@ final class SearchedHistory {
     }
     till.pullRequest(ada, hour(3), "scan", till.commit(ada, hour(3), "a"));
     till.rename(ada, hour(4), "checkout");
-    // The event of the rename has no time, so the new name holds from the next event.
+    // The rename event has no time, so the new name applies only from the next event on.
     till.issue(ada, hour(5), "Bug");
   }
 
-  /** No event tells what the deployed commit contains. */
+  /**
+   * Adds a deployment whose link is a guess, because no event says what the deployed commit
+   * contains.
+   */
   private void guess() {
     SimulatedRepository web = team.repository("web\nforged line");
     web.push(ada, hour(1), "main", web.commit(ada, hour(1), "a").message("SHOP-13 Sell vouchers"));

@@ -39,7 +39,8 @@ public final class SimulatedDatabase {
   public SimulatedDatabase add(String org, Stream<Webhook> webhooks) {
     for (Webhook hook : webhooks.toList()) {
       EventIdentity identity = new EventIdentity(org, hook.source(), hook.deliveryId());
-      // The view of the hours counts late events itself.
+      // Mark the events as late, because the hourly view counts late events without the job's
+      // windows.
       rows.add(
           EventLoader.normalize(identity, hook.eventType(), hook.body(), hook.at()),
           Map.of("late", 1));
@@ -69,8 +70,8 @@ public final class SimulatedDatabase {
   }
 
   /**
-   * Adds an organisation that deploys by workflows, which its missing catalog does not know. It
-   * labels its incidents outage, and has one event from GitLab.
+   * Adds an organisation whose deployments and incidents do not count, because it has no catalog.
+   * It deploys through workflows, labels its incidents "outage", and has one event from GitLab.
    */
   public SimulatedDatabase addUncounted(
       String org, Stream<Webhook> webhooks, List<String> workflows) {

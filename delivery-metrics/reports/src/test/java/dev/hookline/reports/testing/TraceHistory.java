@@ -24,11 +24,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 
-/** Three weeks of a monorepo with the services cart and web, and of a hostile repository. */
+/**
+ * Three weeks of test data for a monorepo with the services cart and web, and for a repository with
+ * malicious texts.
+ */
 public final class TraceHistory {
   public static final String ORG = "traced";
 
-  /** HTML, an override that would reverse the text after it, and a word that cannot wrap. */
+  /** A malicious text with HTML, a right-to-left override, and a word that is too long to wrap. */
   private static final String HOSTILE =
       "</script><img src=x onerror=alert(1)> " + (char) 0x202E + "evil " + "W".repeat(5_000);
 

@@ -26,7 +26,10 @@ public final class MetricsSchemaPlugin implements SchemaPlugin {
     return "SELECT DISTINCT team FROM fact_teams UNION ALL SELECT DISTINCT service FROM fact_services";
   }
 
-  /** Reads every stored version of a catalog, because an older one may have a former name. */
+  /**
+   * Returns the query for the people in all stored versions of the catalogs, because an older
+   * version may contain a person's former name.
+   */
   @Override
   public String peopleQuery() {
     return """

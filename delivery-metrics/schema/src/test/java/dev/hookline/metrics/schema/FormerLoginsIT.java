@@ -8,7 +8,10 @@ import dev.hookline.testsupport.junit.ServersExtension;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** The accounts keep each login, and {@code v_accounts} matches the catalog with them. */
+/**
+ * Tests that an account's former logins are kept, and that {@code v_accounts} matches the catalog
+ * against them.
+ */
 class FormerLoginsIT {
   @RegisterExtension
   static final ServersExtension STACK = ServersExtension.with(ServerType.CLICKHOUSE);

@@ -72,9 +72,9 @@ class MetricsSchemaIT extends SchemaContract {
     assertThat(database.rows("SELECT * FROM DB.v_dora(org = 'acme')")).hasSizeBetween(13, 14);
   }
 
-  /** The server does not check them when they are created. */
   @Test
   void everyParameterizedViewReturnsRows() {
+    // ClickHouse does not validate a parameterized view when it is created.
     Map<String, String> arguments =
         Map.ofEntries(
             Map.entry("org", "'acme'"),
@@ -103,7 +103,7 @@ class MetricsSchemaIT extends SchemaContract {
               .skip(1)
               .map(name -> "`" + name + "` = " + arguments.get(name))
               .collect(Collectors.joining(", ", "DB." + words.get(0) + "(", ")"));
-      // Only those that select facts have no row for an empty period.
+      // For an empty period, only the views that list facts return no row.
       assertThat(database.rows("SELECT * FROM " + call).isEmpty())
           .as(call)
           .isEqualTo(

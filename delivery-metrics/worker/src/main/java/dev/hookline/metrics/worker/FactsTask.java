@@ -7,16 +7,22 @@ import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
 /**
- * Updates the small scopes at a limited rate. An update takes some 30 queries, whether it has one
- * new event or a hundred. So a token bucket makes a steady stream of events share its updates,
- * while occasional events do not wait.
+ * Updates the facts of the small scopes at a limited rate. An update takes some 30 queries, whether
+ * it covers one new event or a hundred. A token bucket therefore batches a steady stream of events
+ * into fewer updates, while occasional events are processed at once.
  */
 final class FactsTask implements PeriodicTask {
 
-  /** A round without new objects is one query of ClickHouse's metadata, and takes no token. */
+  /**
+   * How often to poll. A poll that finds no new objects costs one metadata query, and takes no
+   * token.
+   */
   static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
-  /** With a checkpoint and the update itself, an event reaches the metrics within 10 seconds. */
+  /**
+   * The refill interval of the token bucket. Together with a checkpoint and the update itself, it
+   * lets an event reach the metrics within 10 seconds.
+   */
   private static final long NANOS_PER_TOKEN = Duration.ofSeconds(7).toNanos();
 
   private static final int MAX_TOKENS = 10;
@@ -25,7 +31,7 @@ final class FactsTask implements PeriodicTask {
   private final Sleeper sleeper;
   private long fullAtNanos;
 
-  /** Takes {@link FactStore#update}. */
+  /** Creates the task. Outside tests, {@code update} is {@link FactStore#update}. */
   FactsTask(BooleanSupplier update, Sleeper sleeper) {
     this.update = update;
     this.sleeper = sleeper;

@@ -26,8 +26,8 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 /**
- * The tests of the shipped comments and of the digest. They run as part of {@link DeliveryRulesIT},
- * on its servers.
+ * Tests the shipped rules for comments and for the weekly digest, as part of {@link
+ * DeliveryRulesIT} and on its servers.
  */
 abstract class CommentChecks extends DeliveryRuleFixture {
   private final Map<String, String> variables = new HashMap<>();
@@ -86,7 +86,10 @@ abstract class CommentChecks extends DeliveryRuleFixture {
         .toList();
   }
 
-  /** A runner skips the rows that it has read before. A new runner leaves them to the outbox. */
+  /**
+   * Returns the new comments after restarting the runner. The old runner would skip the rows that
+   * it has already read, whereas a new one relies on the outbox to drop them.
+   */
   private List<String> commentsAfterRestart() throws InterruptedException {
     stopRunner();
     return comments();
@@ -95,7 +98,7 @@ abstract class CommentChecks extends DeliveryRuleFixture {
   @Test
   void optionalRulesAreOffAndSayHowToTurnThemOn() throws Exception {
     shipped("live-on-github", "live-on-gitlab", "live-on-jira", "weekly-digest");
-    // The second settings are those of a user whose file lacks these destinations.
+    // The second configuration is that of a user whose file lacks these destinations.
     for (var config : List.of(shippedConfig(Map.of()), config("slack"))) {
       try (RuleRunner runner = new RuleRunner(config, table.outbox, List::of)) {
         runner.runOnce();
@@ -128,7 +131,8 @@ abstract class CommentChecks extends DeliveryRuleFixture {
             "/jira/rest/api/2/issue/SHOP-1/comment" + live + ": acme/shop#2 " + first.url(),
             "/jira/rest/api/2/issue/SHOP-1/comment" + live + ": acme/shop#3 " + second.url());
 
-    // The comment comes back as a webhook, from a token's ordinary account.
+    // Hookline's own comment comes back as a webhook from the token's ordinary account, and must
+    // not count as a review.
     first.comment(acme.user("bob"), minutesAgo(59));
     assertThat(comments()).isEmpty();
     assertThat(
@@ -297,7 +301,7 @@ abstract class CommentChecks extends DeliveryRuleFixture {
 
   @Test
   void eachTeamGetsOneDigestAWeekWithItsFindingsAndWhatWaits() throws Exception {
-    // The clock stands on the next Monday, and the digest does not wait for Kafka.
+    // Fix the rule's clock at next Monday, and do not let the digest wait for Kafka.
     Instant monday =
         LocalDate.now(ZoneOffset.UTC)
             .with(TemporalAdjusters.next(DayOfWeek.MONDAY))
@@ -319,7 +323,8 @@ abstract class CommentChecks extends DeliveryRuleFixture {
         Map.of(
             "HOOKLINE_DIGEST_URL", receiver.url() + "/chat", "HOOKLINE_ALERT_NETWORK", "private");
     turnOnLongAgo(digest);
-    // This runner has dropped the digests as older than the rule, and would not read them again.
+    // Restart the runner, because it has dropped the digests as older than the rule and would not
+    // read them again.
     stopRunner();
     views.run(
         """

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 
-/** Runs the shipped rules about deliveries on real facts. */
+/** A base class that runs the shipped alert rules of the delivery metrics on real facts. */
 abstract class DeliveryRuleFixture extends RuleFixture {
   private static FactStore facts;
 
@@ -41,14 +41,20 @@ abstract class DeliveryRuleFixture extends RuleFixture {
     facts = new FactStore(views.writer);
   }
 
-  /** Keeps one store, as a worker does. A new store would compute every earlier test's facts. */
+  /**
+   * Updates the facts. All tests share one store, because a new one would recompute the facts of
+   * every earlier test.
+   */
   void updateFacts() {
     facts.update();
     facts.updateLarge();
     assertThat(facts.failedScopes()).isZero();
   }
 
-  /** The next {@link #deliver} starts a new runner, which remembers no earlier message. */
+  /**
+   * Stops the runner, so that the next {@link #deliver} starts one that remembers no earlier
+   * message.
+   */
   @AfterEach
   void stopRunner() {
     if (shippedRunner != null) {
@@ -63,7 +69,9 @@ abstract class DeliveryRuleFixture extends RuleFixture {
     }
   }
 
-  /** Returns the shipped rule about waiting reviews, with a clock that stands at a time. */
+  /**
+   * Returns the shipped rule about waiting reviews, with {@code now()} replaced by the given time.
+   */
   static String reviewRuleAt(Instant time) throws IOException {
     return Files.readString(ROOT.resolve("delivery-metrics/conf/rules/review-waiting.sql"))
         .replace("now()", "toDateTime(" + time.getEpochSecond() + ")");
@@ -93,8 +101,8 @@ abstract class DeliveryRuleFixture extends RuleFixture {
   }
 
   /**
-   * Runs the rules, sends their messages, and returns the requests that are new. As in a worker,
-   * one runner serves all rounds, and other variables need a restart.
+   * Runs the rules, sends their messages, and returns the new requests. As in a worker, one runner
+   * serves all rounds, so changed variables take effect only after {@link #stopRunner}.
    */
   List<Received> deliver(Map<String, String> variables) throws InterruptedException {
     int known = receiver.requests().size();

@@ -43,7 +43,7 @@ class FactsTaskTest {
     assertThat(pollsUntil(703, second -> second < 700)).endsWith(693L, 700L, 701L, 702L);
   }
 
-  /** Returns the second of each poll. */
+  /** Runs the task until the given time, and returns the time of each poll in seconds. */
   private List<Long> pollsUntil(long end, LongPredicate hasNewObjects) throws InterruptedException {
     List<Long> polls = new ArrayList<>();
     FactsTask task =

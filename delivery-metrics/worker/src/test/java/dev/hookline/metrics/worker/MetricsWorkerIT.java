@@ -105,7 +105,7 @@ class MetricsWorkerIT extends WorkerFixture {
     var shop = acme.repository("shop");
     shop.issue(acme.user("ada"), api.now().minus(Duration.ofHours(5)), "First");
     try (ImportTables tables = new ImportTables(SERVERS.clickHouse(), "scheduled")) {
-      // After a webhook, an import leaves the last days to reconcile.
+      // A single past webhook must not make the import skip the last days.
       Webhook ping = new Webhook("github", "ping", "old", api.now(), new byte[] {'{', '}'});
       tables.add(EventTables.delivery("acme", ping), Instant.now().minus(Duration.ofDays(9)));
       Importer importer =
@@ -199,7 +199,7 @@ class MetricsWorkerIT extends WorkerFixture {
     tables.flush();
   }
 
-  /** Does the part of the gateway and the job. */
+  /** Stores a delivery in the tables, in place of the gateway and the job. */
   private static void store(HttpExchange exchange, ImportTables tables) throws IOException {
     try (exchange) {
       var headers = exchange.getRequestHeaders();

@@ -41,7 +41,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** One worker imports from GitLab while another recovers the deliveries of the same events. */
+/**
+ * Tests that nothing counts twice when one worker imports from GitLab while another recovers the
+ * deliveries of the same events.
+ */
 class TwoWorkersImportIT {
 
   @RegisterExtension
@@ -62,7 +65,7 @@ class TwoWorkersImportIT {
   @TempDir private Path directory;
   private ApiConfig.GitLab config;
 
-  /** The gateway has refused the only delivery, so both tasks would send its event. */
+  /** Sets up a delivery that the gateway has refused, so that both tasks would send its event. */
   @BeforeEach
   void missOneDelivery() {
     GitLabProjects projects = new GitLabProjects(server);
@@ -148,7 +151,7 @@ class TwoWorkersImportIT {
     return true;
   }
 
-  /** The job keeps one event for each id. */
+  /** Returns the distinct ids of the issue events, because the job would keep one event per id. */
   private List<String> issueEvents() {
     return tables.lines(
         "SELECT DISTINCT event_id FROM normalized_events WHERE event_type = 'issue'");

@@ -33,7 +33,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.Test;
 
-/** Rules that must not send yet. */
+/** Tests that alert rules hold back their messages while the facts may be incomplete. */
 class WaitingDeliveryRulesIT extends DeliveryRuleFixture {
 
   /** The organisation whose progress is published before each run, as a worker would. */
@@ -55,7 +55,8 @@ class WaitingDeliveryRulesIT extends DeliveryRuleFixture {
     shop.issue(ada, minutesAgo(30), "Bug", "incident");
     views.insert(org, webhooks);
     updateFacts();
-    // What a killed writer leaves, and what a paused one inserts after the last mark of another.
+    // Two half-finished updates: the mark that a killed writer leaves, and a row that a paused
+    // writer inserts after another writer has finished.
     for (String half :
         List.of(
             "INSERT INTO fact_scopes (org, scope, state, version) VALUES ('%s', 'x', 'writing', 1)",
@@ -74,19 +75,18 @@ class WaitingDeliveryRulesIT extends DeliveryRuleFixture {
     }
   }
 
-  /**
-   * Both pull requests are five days old. The review of the first is held back by a stopped facts
-   * task, and then by a failed scope.
-   */
   @Test
   void aReviewDuringAnOutageGivesNoReminderAndSilenceGivesOne() throws Exception {
+    // Both pull requests are five days old. The review of the first is held back by a stopped facts
+    // task, and then by a failed scope.
     Instant opened = now.minus(Duration.ofDays(5));
     SimulatedPullRequest reviewed =
         shop.pullRequest(ada, opened, "one", shop.commit(ada, opened, "a"));
     shop.pullRequest(ada, opened, "two", shop.commit(ada, opened, "b"));
     shop.pullRequest(ada, minutesAgo(47 * 60), "young", shop.commit(ada, opened, "c"));
     views.insert(org, webhooks);
-    // Two more organisations never got the review, and their reconciler knows it or is late.
+    // Two more organisations never received the review. The reconciler of one knows that it is
+    // missing, and that of the other is behind.
     views.insert("missing", webhooks);
     views.insert("unchecked", webhooks);
     views.run(
@@ -137,9 +137,9 @@ class WaitingDeliveryRulesIT extends DeliveryRuleFixture {
         .matches("acme/shop#2 has waited \\d+ working days for its first review.*");
   }
 
-  /** Berlin's clocks go forward on Sunday, 29 March 2026. */
   @Test
   void aReminderSkipsTheWeekendOfTheCatalogsTimeZoneAndComesOnce() throws Exception {
+    // Berlin's clocks go forward on Sunday, 29 March 2026.
     for (String ready : List.of("03-25T10:00", "03-26T10:00", "03-27T23:30", "03-28T00:30")) {
       Instant at = inBerlin(ready);
       shop.pullRequest(ada, at, "b" + at.getEpochSecond(), shop.commit(ada, at, "a"));

@@ -5,7 +5,7 @@ import io.javalin.compression.CompressionStrategy;
 import io.javalin.http.HttpStatus;
 import org.eclipse.jetty.util.thread.QueuedThreadPool;
 
-/** The baseline for HTTP: it reads the body and responds. */
+/** An HTTP server that only reads the body and responds, as a baseline for the gateway. */
 public final class BareServer {
   private BareServer() {}
 

@@ -51,7 +51,10 @@ public final class GatewayBench extends Benchmark {
 
   private static final String GITHUB_PATH = "/webhooks/github/acme";
 
-  /** Follows conf/demo.yaml. The source takes GitHub's requests, and searches each whole body. */
+  /**
+   * Settings that are appended to conf/demo.yaml. They define a custom source that accepts GitHub's
+   * requests and has to scan each whole body for its time field.
+   */
   private static final String CUSTOM_SOURCE =
       """
         bench:
@@ -171,7 +174,10 @@ public final class GatewayBench extends Benchmark {
         new Wrk(gateway.endpoint() + "/webhooks/custom-bench/bench", SCRIPT, requests));
   }
 
-  /** Alternates between both sources, because the machine's speed drifts. */
+  /**
+   * Compares the throughput of a custom source with that of GitHub. The measurements alternate,
+   * because the machine's speed drifts over time.
+   */
   private void compareCustom(String size, LoadGenerator github, LoadGenerator custom)
       throws IOException, InterruptedException {
     warmUp(custom, 2 * seconds);
@@ -185,7 +191,10 @@ public final class GatewayBench extends Benchmark {
     report.atLeast(size + "(e) custom source / GitHub", customRates / githubRates, 0.9);
   }
 
-  /** The requests that the last run left in flight would exceed the gateway's limit. */
+  /**
+   * Waits until the gateway is idle, and then measures its maximum rate. Otherwise requests left
+   * over from the previous run would push it over its limit of requests in flight.
+   */
   private double rateOnceIdle(LoadGenerator load) throws IOException, InterruptedException {
     Polling.await("the gateway to be idle", TIMEOUT).until(() -> metric("in_flight_requests") == 0);
     return load.run(UNLIMITED, Math.max(1, seconds / ROUNDS)).perSecond();
@@ -201,8 +210,9 @@ public final class GatewayBench extends Benchmark {
   }
 
   /**
-   * Alternates between full and light load. Under constant overload the JIT compiler gets hardly
-   * any CPU. A light load takes other paths, which must not be compiled during the measurement.
+   * Warms up the JIT compiler by alternating between full and light load. Under constant overload
+   * the compiler gets hardly any CPU, and light load uses other code paths, which must be compiled
+   * before the measurement too.
    */
   private void warmUp(LoadGenerator load, int minSeconds) throws IOException, InterruptedException {
     long start = System.nanoTime();
@@ -216,12 +226,18 @@ public final class GatewayBench extends Benchmark {
     }
   }
 
-  /** A gateway that skips Redis after a timeout does less work, which would inflate its rate. */
+  /**
+   * Returns how many requests the gateway has handled without Redis, for example after a timeout.
+   * Such requests take less work, so many of them would inflate the measured rate.
+   */
   private double requestsWithoutClaim() throws IOException {
     return metric("claims_total{outcome=\"unavailable\"}");
   }
 
-  /** Returns one of the gateway's metrics. A counter that has never counted is not listed. */
+  /**
+   * Returns the value of one of the gateway's metrics, or 0 for a counter that is not listed
+   * because it has never been incremented.
+   */
   private double metric(String name) throws IOException {
     String metrics = Http.get(URI.create(adminUrl + "/metrics"), TIMEOUT).body();
     Matcher value = Pattern.compile("(?m)^\\w*" + Pattern.quote(name) + " (\\S+)").matcher(metrics);

@@ -7,10 +7,13 @@ interface LoadGenerator {
 
   int MAX_IN_FLIGHT = 512;
 
-  /** The rate that keeps {@link #MAX_IN_FLIGHT} requests in flight. Latencies then mean nothing. */
+  /**
+   * The rate that means "as fast as possible", with {@link #MAX_IN_FLIGHT} requests in flight.
+   * Latencies are meaningless at this rate.
+   */
   double UNLIMITED = Double.POSITIVE_INFINITY;
 
-  /** The successful requests of one run. */
+  /** The number, the rate and the 99th percentile latency of the successful requests of one run. */
   record Result(long requests, double perSecond, double p99Millis) {}
 
   Result run(double perSecond, int seconds) throws IOException, InterruptedException;

@@ -10,7 +10,10 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import org.apache.kafka.clients.producer.KafkaProducer;
 
-/** The baseline for Kafka: a bare producer. A latency starts when its record was due. */
+/**
+ * Writes records with a plain Kafka producer, as a baseline for the gateway. Latency is measured
+ * from the time at which a record was scheduled to be sent.
+ */
 final class ProducerLoad implements LoadGenerator {
 
   private final KafkaProducer<byte[], byte[]> producer;

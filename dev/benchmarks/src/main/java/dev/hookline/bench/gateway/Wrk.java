@@ -17,8 +17,9 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * Posts signed deliveries with wrk. The load shares its cores with the server, so it must cost
- * little. A limited rate is approximate: each connection pauses between its requests.
+ * Posts signed deliveries with wrk, which needs little CPU and so leaves the shared cores to the
+ * server. A rate limit is only approximate, because it is implemented as a pause between each
+ * connection's requests.
  */
 final class Wrk implements LoadGenerator {
 
@@ -36,7 +37,7 @@ final class Wrk implements LoadGenerator {
   private final String url;
   private final Path script;
 
-  /** Holds the files that {@code deliveries.lua} reads. */
+  /** The directory with the request files that {@code deliveries.lua} reads. */
   private final Path directory;
 
   Wrk(String url, Path script, Path directory) {
@@ -45,7 +46,10 @@ final class Wrk implements LoadGenerator {
     this.directory = directory;
   }
 
-  /** Writes one file for each body, with the request from its second header on. */
+  /**
+   * Writes one request file for each body. The file omits the request line and the first header,
+   * which {@code deliveries.lua} adds.
+   */
   static void writeRequests(DeliveryFactory deliveries, Secret secret, Path directory)
       throws IOException {
     int number = 1;

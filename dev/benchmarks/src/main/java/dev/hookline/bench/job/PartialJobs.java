@@ -36,7 +36,10 @@ import org.apache.flink.streaming.api.functions.sink.v2.DiscardingSink;
 import org.apache.flink.util.function.BiConsumerWithException;
 import org.apache.flink.util.function.ThrowingConsumer;
 
-/** Jobs that have only a part of the pipeline. The JobManager runs this main. */
+/**
+ * The main class of the benchmark's variants of the Flink job, which leave out parts of the
+ * pipeline or start with generated state. It runs in the JobManager.
+ */
 public final class PartialJobs {
   static final String UNPARSED = "unparsed";
   static final String WITHOUT_CLICKHOUSE = "without-clickhouse";
@@ -44,14 +47,14 @@ public final class PartialJobs {
   static final String WITH_STATE = "with-state";
   static final String WITH_LITTLE_MEMORY = "with-little-memory";
 
-  /** What RocksDB gets in {@link #WITH_LITTLE_MEMORY}. */
+  /** RocksDB's memory per slot in the {@link #WITH_LITTLE_MEMORY} job. */
   static final String LITTLE_MEMORY = "32mb";
 
   private PartialJobs() {}
 
   /**
-   * Runs the job that the first argument names, with the settings file of the second. The third is
-   * the number of identities in its state.
+   * Runs a job. The arguments are the name of the variant, the job's settings file, and the number
+   * of identities with which to fill its state.
    */
   public static void main(String[] args) throws Exception {
     Configuration settings = WebhookAnalyticsMain.flinkSettings();
@@ -95,7 +98,10 @@ public final class PartialJobs {
     env.execute(args[0]);
   }
 
-  /** Identities in random order, like those that the job has collected from its events. */
+  /**
+   * Deduplication state with the given number of random identities, which stands in for the state
+   * that a job accumulates from real events.
+   */
   private record RandomState(int identities) implements StoredState {
     @Override
     public void forEachFirstDelivery(

@@ -44,7 +44,10 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Measures the job on a backlog, its failover, and the audit of its result. */
+/**
+ * Measures how fast the job works through a backlog, how it performs after a failover, and how fast
+ * its result is audited.
+ */
 @Command(
     name = "pipeline",
     description =
@@ -54,7 +57,10 @@ public final class PipelineBench extends Benchmark {
   private static final int BODY_BYTES = 8_500;
   private static final int SECONDS_AFTER_FAILOVER = 30;
 
-  /** After 150,000 events, the JIT compiler still takes a third of the TaskManager's CPU. */
+  /**
+   * The fraction of the backlog that only warms up the JVM. It is large because after 150,000
+   * events the JIT compiler still takes a third of the TaskManager's CPU.
+   */
   private static final double WARM_UP_SHARE = 0.6;
 
   @Option(
@@ -75,7 +81,10 @@ public final class PipelineBench extends Benchmark {
   private DeliveryFactory deliveries;
   private Installation installation;
 
-  /** Counts the records that checkpoints cover. The sink's limit keeps its inserts close behind. */
+  /**
+   * Supplies the number of records whose offsets the job has committed. The sink limits its
+   * uncommitted data, so the inserts are never far behind.
+   */
   private LongSupplier committedRecords;
 
   @Override
@@ -108,7 +117,9 @@ public final class PipelineBench extends Benchmark {
     drainWithLittleMemory();
   }
 
-  /** Continues with the large state, in far less memory than its filters need. */
+  /**
+   * Measures the job again on the large state, with far less memory than RocksDB's filters need.
+   */
   private void drainWithLittleMemory() {
     int more = events / 3;
     append(more, any -> DeliveryFactory.smallRecord());
@@ -130,7 +141,10 @@ public final class PipelineBench extends Benchmark {
         variant + ": TaskManager, MiB", (double) residentMib(flink.taskManagers().get(0).pid()));
   }
 
-  /** The job fills its state, and then reads the backlog. Afterwards all of Flink is killed. */
+  /**
+   * Starts the job with this many identities in its state, and returns the events per second at
+   * which it reads the backlog. It then kills all of Flink to measure the restore time.
+   */
   private double drainWithState(int count) {
     String variant = "%,d identities".formatted(count);
     progress("filling the state with " + variant);
@@ -151,7 +165,8 @@ public final class PipelineBench extends Benchmark {
   }
 
   /**
-   * Flink calls a job running while its tasks still load their state, so a checkpoint is the proof.
+   * Returns the seconds from {@code start} until a checkpoint completes. That marks the end of the
+   * startup, because Flink reports a job as running while its tasks are still loading their state.
    */
   private static double secondsUntilCheckpoint(FlinkCluster flink, Instant start) {
     Polling.await("a checkpoint", Duration.ofHours(1))
@@ -187,7 +202,10 @@ public final class PipelineBench extends Benchmark {
     }
   }
 
-  /** Measures an audit. It also proves that the measured job lost and repeated no event. */
+  /**
+   * Measures the speed of an audit, which also verifies that the job has lost or duplicated no
+   * event.
+   */
   private void audit() throws InterruptedException {
     progress("audit");
     long start = System.nanoTime();
@@ -216,7 +234,10 @@ public final class PipelineBench extends Benchmark {
     report.atLeast("rebuild / (b)", result.eventsPerSecond() / jobEventsPerSecond, 0.5);
   }
 
-  /** Returns the events per second between the warm-up and 90 % of the backlog. */
+  /**
+   * Lets the job read the backlog, and returns its events per second from the end of the warm-up
+   * until 90% of the backlog.
+   */
   private double drain(String variant, FlinkCluster flink) {
     progress(variant);
     List<ManagedService> processes = new ArrayList<>(stack.services());
@@ -235,7 +256,10 @@ public final class PipelineBench extends Benchmark {
     return end.perSecondSince(warm);
   }
 
-  /** Measures the worst failover: all of Flink is killed, so no JVM has compiled code. */
+  /**
+   * Measures the worst case of a failover, in which all Flink processes are killed and so restart
+   * without JIT-compiled code.
+   */
   private void failover(FlinkCluster flink) {
     await(flink, sample -> sample.count() == events);
     flink.kill();
@@ -316,7 +340,10 @@ public final class PipelineBench extends Benchmark {
     InstallationMigrator.apply(installation);
   }
 
-  /** Describes the stack. It has no gateway and the audit needs none, so any URL serves for it. */
+  /**
+   * Returns an installation for the benchmark's servers. There is no gateway and the audit needs
+   * none, so Flink's URL stands in for it.
+   */
   private Installation installation() {
     EmbeddedClickHouse server = stack.clickHouse();
     String flinkUrl = "http://127.0.0.1:" + stack.directory().choosePort("flink", 0);

@@ -17,7 +17,7 @@ import java.util.Queue;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Seals events into blocks with the sink's code. */
+/** Turns events into sealed insert blocks, using the sink's own code. */
 public final class BlockSealer {
 
   private final Iterator<NormalizedEvent> events;
@@ -26,7 +26,7 @@ public final class BlockSealer {
       new RowEncoder<>(EventRows.SCHEMA, EventRows::write);
   private final Queue<SealedBlock> sealed = new ArrayDeque<>();
 
-  /** Reads the events only as blocks are requested. */
+  /** Creates a sealer that consumes the events lazily, as blocks are requested. */
   public BlockSealer(Stream<NormalizedEvent> events, BlockLimits limits) {
     this.events = events.iterator();
     this.assembler =

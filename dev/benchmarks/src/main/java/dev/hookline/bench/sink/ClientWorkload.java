@@ -14,8 +14,9 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * The baseline: client-v2 sends prepared blocks in a loop, with the sink's settings. Each insert
- * has a new token, so ClickHouse stores a repeated block again.
+ * Inserts prepared blocks in a loop with ClickHouse's client-v2 and the sink's settings, as a
+ * baseline for the sink. Each insert has a new deduplication token, so ClickHouse stores a repeated
+ * block again.
  */
 final class ClientWorkload implements Workload {
   private static final long PREPARED_ROWS = 40_000;

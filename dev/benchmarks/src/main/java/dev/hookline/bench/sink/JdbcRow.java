@@ -15,8 +15,8 @@ import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 
 /**
- * Fills a prepared statement through the job's row mapper. It stands for a {@link RowWriter}, whose
- * methods all take a column and its value.
+ * Sets the parameters of a prepared statement with the job's row mapper. It is a dynamic proxy for
+ * {@link RowWriter}, all of whose methods take a column name and a value.
  */
 final class JdbcRow implements InvocationHandler {
   private final PreparedStatement statement;

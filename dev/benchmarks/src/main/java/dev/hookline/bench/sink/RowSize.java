@@ -13,7 +13,7 @@ import org.apache.flink.types.Row;
 enum RowSize {
   /** All columns: 10 kB on average. */
   LARGE,
-  /** About 100 bytes. */
+  /** Six columns: about 100 bytes. */
   SMALL;
 
   TableSchema schema() {

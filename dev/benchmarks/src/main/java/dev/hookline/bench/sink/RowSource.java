@@ -17,7 +17,10 @@ final class RowSource implements GeneratorFunction<Long, NormalizedEvent> {
 
   private static final long serialVersionUID = 1L;
 
-  /** The process runs one job without restarts, so each row counts once. */
+  /**
+   * The number of generated rows. A static counter is enough, because the process runs a single job
+   * that never restarts.
+   */
   static final LongAdder ROWS = new LongAdder();
 
   private transient ExampleRows rows;

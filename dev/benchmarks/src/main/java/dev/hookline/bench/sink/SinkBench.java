@@ -26,15 +26,19 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /**
- * Runs the variants in turn, each with a new table and a new process. A lost or duplicate row fails
- * the benchmark.
+ * Compares the sink's throughput with that of other ways to write to ClickHouse. Each {@link
+ * Variant} runs in a new process against a new table, and a lost or duplicate row fails the
+ * benchmark.
  */
 @Command(
     name = "sink",
     description = "Compare the sink's throughput with ClickHouse's client and with JDBC.")
 public final class SinkBench extends Benchmark {
 
-  /** For the start, the preparation and the end of a run. */
+  /**
+   * The time that a variant's process may take, beyond its warm-up and measurement, for starting
+   * and finishing.
+   */
   private static final Duration EXTRA_TIME = Duration.ofMinutes(8);
 
   private static final Sql ALLOW_MANY_PARTS =
@@ -57,7 +61,10 @@ public final class SinkBench extends Benchmark {
       Sql.of(
           "CREATE TABLE bench_shards AS bench_events ENGINE = Distributed(two, hookline, bench_events, cityHash64(event_id))");
 
-  /** Nothing connects to these ports, because only the sink uses the cluster. */
+  /**
+   * The definition of a two-shard cluster. Its ports are dummies, because only the sink uses the
+   * definition, and it has the shards' real URLs.
+   */
   private static final String CLUSTER =
       """
       <clickhouse><remote_servers><two>
@@ -204,12 +211,13 @@ public final class SinkBench extends Benchmark {
     long distinct = 0;
     for (ClickHouseClient shard : shards) {
       rows += shard.one(Sql.of("SELECT count() FROM bench_events"), Long.class);
-      // The offset is the row's number. A bitmap counts millions exactly, with little memory.
+      // The offset is the row's number, and a bitmap counts millions of them exactly in little
+      // memory.
       distinct +=
           shard.one(
               Sql.of("SELECT groupBitmap(toUInt32(kafka_offset)) FROM bench_events"), Long.class);
     }
-    // The client repeats its prepared rows.
+    // The CLIENT variant repeats its prepared rows, so it is expected to have duplicates.
     if (rows != rowsWritten || (distinct != rows && variant != Variant.CLIENT)) {
       throw HooklineException.error(
           "%s wrote %d rows, but the table has %d, %d of them distinct"

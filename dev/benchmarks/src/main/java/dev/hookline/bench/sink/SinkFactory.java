@@ -21,11 +21,14 @@ import org.apache.flink.table.api.bridge.java.StreamTableEnvironment;
 
 /** Creates the compared sinks. */
 final class SinkFactory {
-  /** About the rows of a full block of this project's sink. */
+  /**
+   * The JDBC batch size for each row size, which is about the number of rows in a full block of
+   * Hookline's sink.
+   */
   private static final Map<RowSize, Integer> JDBC_BATCH_ROWS =
       Map.of(RowSize.LARGE, 1000, RowSize.SMALL, 50_000);
 
-  /** As in the job. */
+  /** The number of concurrent inserts, which is the same as in the job. */
   private static final int PARALLEL_INSERTS = 2;
 
   private static final Duration FLUSH_INTERVAL = Duration.ofSeconds(1);
@@ -67,7 +70,8 @@ final class SinkFactory {
   }
 
   /**
-   * The JDBC sink copies each value of its stream, so a small row must not carry its whole event.
+   * Adds Flink's JDBC sink to the stream. For small rows, the events are first reduced to their six
+   * columns, because that sink copies each element.
    */
   static void insertWithJdbc(VariantTask task, DataStream<NormalizedEvent> events) {
     if (task.size() == RowSize.LARGE) {

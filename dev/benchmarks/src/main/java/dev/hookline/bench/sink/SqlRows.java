@@ -20,7 +20,10 @@ import org.apache.flink.table.data.TimestampData;
 import org.apache.flink.table.runtime.typeutils.InternalTypeInfo;
 import org.apache.flink.table.types.logical.utils.LogicalTypeParser;
 
-/** Turns events into Flink's internal rows. Like {@link JdbcRow}, it stands for a RowWriter. */
+/**
+ * Converts events to Flink's internal {@link RowData}. Like {@link JdbcRow}, it acts as a dynamic
+ * proxy for {@link RowWriter}.
+ */
 final class SqlRows implements MapFunction<NormalizedEvent, RowData>, InvocationHandler {
   private static final long serialVersionUID = 1L;
 

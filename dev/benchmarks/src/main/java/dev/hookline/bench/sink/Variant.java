@@ -3,16 +3,18 @@ package dev.hookline.bench.sink;
 import java.time.Duration;
 import java.util.Locale;
 
-/** The compared ways to write rows. */
+/** The ways of writing rows that {@link SinkBench} compares, each with its checkpoint interval. */
 enum Variant {
   /** The baseline: client-v2 with prepared blocks. */
   CLIENT(Duration.ZERO),
   EXACTLY_ONCE_1S(Duration.ofSeconds(1)),
   EXACTLY_ONCE_5S(Duration.ofSeconds(5)),
   EXACTLY_ONCE_60S(Duration.ofSeconds(60)),
-  /** Exactly once into a Distributed table, by the hash of a string. */
+  /**
+   * The exactly-once sink writing to a Distributed table that is sharded by the hash of a string.
+   */
   TWO_SHARDS_1S(Duration.ofSeconds(1)),
-  /** The shaded connector for Flink SQL, exactly once. */
+  /** The shaded Flink SQL connector in exactly-once mode. */
   SQL_1S(Duration.ofSeconds(1)),
   AT_LEAST_ONCE(Duration.ofSeconds(5)),
   /** Flink's JDBC sink with ClickHouse's driver. */
@@ -24,7 +26,10 @@ enum Variant {
     this.checkpointInterval = checkpointInterval;
   }
 
-  /** Rounds up to whole checkpoint intervals, because rows arrive in one burst for each. */
+  /**
+   * Rounds a duration up to a whole number of checkpoint intervals, because the rows arrive in one
+   * burst per checkpoint.
+   */
   int wholeIntervals(int seconds) {
     long interval = Math.max(1, checkpointInterval.toSeconds());
     return (int) ((seconds + interval - 1) / interval * interval);

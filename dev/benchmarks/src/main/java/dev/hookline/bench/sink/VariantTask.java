@@ -6,12 +6,12 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * The input of one measuring process.
+ * The parameters that {@link SinkBench} passes to the process that measures one variant.
  *
- * @param url of each shard, separated by semicolons
- * @param serverPid of the first shard
- * @param warmupSeconds from the first row to the measurement
- * @param rowsPerSecond limits the input; 0 for no limit
+ * @param url the URLs of the shards, separated by semicolons
+ * @param serverPid the process id of the first shard's server
+ * @param warmupSeconds the time from the first row until the measurement begins
+ * @param rowsPerSecond the rate limit of the source; 0 for no limit
  */
 record VariantTask(
     Variant variant,

@@ -25,7 +25,10 @@ public final class Browser implements AutoCloseable {
   private static final Duration TIMEOUT = Duration.ofMinutes(3);
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  /** Polls inside the page for two seconds, which is much cheaper than polling the driver. */
+  /**
+   * A script that polls a condition inside the page for two seconds, which is much cheaper than
+   * polling through the driver.
+   */
   private static final String POLL =
       """
       (async () => {
@@ -108,12 +111,12 @@ public final class Browser implements AutoCloseable {
         "[...document.querySelectorAll(%s)].map(e => e.textContent)".formatted(literal(selector)));
   }
 
-  /** Evaluates an expression that gives an array. */
+  /** Evaluates a JavaScript expression that returns an array, and returns its elements as text. */
   public List<String> strings(String expression) {
     return evaluate(expression).valueStream().map(JsonNode::asText).toList();
   }
 
-  /** Clicks with the mouse at the [x, y] that an expression gives. */
+  /** Clicks with the mouse at the [x, y] coordinates that a JavaScript expression returns. */
   public void clickAt(String expression) {
     JsonNode point = evaluate(expression);
     new Actions(driver)
@@ -142,7 +145,10 @@ public final class Browser implements AutoCloseable {
     return Files.readString(expectedFile);
   }
 
-  /** Runs a script, and returns the value of its last statement. Awaits a promise. */
+  /**
+   * Runs JavaScript in the page, and returns the value of its last statement. If that is a promise,
+   * waits for its result.
+   */
   public JsonNode evaluate(String script) {
     JsonNode result =
         JSON.valueToTree(

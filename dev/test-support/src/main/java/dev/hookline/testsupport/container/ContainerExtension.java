@@ -54,7 +54,7 @@ public final class ContainerExtension implements ExecutionCondition, BeforeAllCa
     return Containers.get(type);
   }
 
-  /** Returns the container of an extension for ClickHouse. */
+  /** Returns the ClickHouse server. The extension must have been created for ClickHouse. */
   public ClickHouseServer clickHouse() {
     return (ClickHouseServer) server();
   }

@@ -28,7 +28,8 @@ final class ContainerImages {
   }
 
   /**
-   * Returns the image with which a JVM in a container finds the address of the engine's machine.
+   * Returns the image that Testcontainers uses to find the Docker host's address if the JVM itself
+   * runs in a container.
    */
   static String gateway() {
     return Objects.requireNonNull(NAMES.getProperty("gateway"));

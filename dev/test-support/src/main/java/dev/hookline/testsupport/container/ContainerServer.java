@@ -9,7 +9,7 @@ import org.testcontainers.containers.wait.strategy.Wait;
 import org.testcontainers.kafka.KafkaContainer;
 import org.testcontainers.utility.DockerImageName;
 
-/** A component in a container. */
+/** A Kafka, Redis or ClickHouse server that runs in a Docker container. */
 class ContainerServer implements Server {
   private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
   private static final int REDIS_PORT = 6379;

@@ -16,7 +16,7 @@ final class DockerCli {
 
   private final String executable;
 
-  /** For each command, including a pull. */
+  /** The timeout of each {@code docker} command, including a pull. */
   private final Duration timeout;
 
   DockerCli(String executable, Duration timeout) {
@@ -35,7 +35,7 @@ final class DockerCli {
     return error;
   }
 
-  /** Runs one command, and returns its error. */
+  /** Runs one {@code docker} command, and returns its error message, or empty if it succeeded. */
   private Optional<String> run(String... arguments) {
     List<String> command = Stream.concat(Stream.of(executable), Stream.of(arguments)).toList();
     try {

@@ -10,7 +10,10 @@ import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** The settings of {@code kafka/server.properties} as variables of the official image. */
+/**
+ * Converts the settings of {@code kafka/server.properties} to environment variables for the
+ * official Kafka image.
+ */
 final class KafkaEnvironment {
   /** Settings that the image decides itself: addresses and directories. */
   private static final Set<String> SET_BY_IMAGE =
@@ -25,7 +28,10 @@ final class KafkaEnvironment {
           "controller.listener.names",
           "log.dirs");
 
-  /** Placeholders with a value of 1, because the container is a single broker. */
+  /**
+   * The values of the template's replication placeholders, which are 1 because the container is a
+   * single broker.
+   */
   private static final Map<String, String> REPLICAS =
       Map.of("{{replicas}}", "1", "{{inSync}}", "1");
 

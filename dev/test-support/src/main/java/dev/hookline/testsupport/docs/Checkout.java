@@ -15,7 +15,10 @@ public final class Checkout {
 
   private Checkout() {}
 
-  /** Returns the absolute root. An IDE sets no property, and runs a test in or below the root. */
+  /**
+   * Returns the absolute path of the checkout. It searches upwards from the {@code hookline.root}
+   * property, or from the working directory if that is not set, as in an IDE.
+   */
   public static Path root() {
     Path start = Path.of(System.getProperty("hookline.root", "")).toAbsolutePath();
     return Stream.iterate(start, Objects::nonNull, Path::getParent)
@@ -28,12 +31,18 @@ public final class Checkout {
                         + " is not in Hookline's checkout: run the test in its module's directory"));
   }
 
-  /** Returns the directory with the jars of all processes, or says how to build it. */
+  /**
+   * Returns the directory of the built distribution. If it is missing, throws an exception that
+   * says how to build it.
+   */
   public static Path dist() {
     return lib("").getParent();
   }
 
-  /** Returns the jars of one process, such as {@code kafka}. A partial build has only some. */
+  /**
+   * Returns the directory with the jars of one process, such as {@code kafka}. Throws if it is
+   * missing, as it may be after a partial build.
+   */
   public static Path lib(String name) {
     Path lib = root().resolve("target/dist/lib").resolve(name);
     if (!Files.isDirectory(lib)) {
@@ -53,7 +62,7 @@ public final class Checkout {
     for (var child :
         MODULE.matcher(Files.readString(module.resolve("pom.xml"))).results().toList()) {
       Path start = module.resolve(child.group(1));
-      // The module of a profile may be missing.
+      // A module that is listed in a Maven profile may not exist in this checkout.
       if (Files.exists(start.resolve("pom.xml"))) {
         files.addAll(filesBelow(start, directory));
       }

@@ -6,18 +6,24 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 
-/** Sends a GET to loopback with any headers. Java's HTTP client refuses to send another Host. */
+/**
+ * Sends a GET request to the loopback interface with arbitrary headers. Tests need it because
+ * Java's HTTP client does not allow setting the Host header.
+ */
 public final class RawHttp {
   private static final int TIMEOUT_MILLIS = 120_000;
 
   private RawHttp() {}
 
-  /** Returns the response from its status code on, with the headers. */
+  /**
+   * Sends a GET request, and returns the raw response from the status code on, including the
+   * headers.
+   */
   public static String get(int port, String path, String... headers) throws IOException {
     return getFrom("127.0.0.1", port, path, headers);
   }
 
-  /** The same from another address of this machine, such as 127.0.0.2. */
+  /** Like {@link #get}, but connects from another local address, such as 127.0.0.2. */
   public static String getFrom(String address, int port, String path, String... headers)
       throws IOException {
     try (Socket socket =

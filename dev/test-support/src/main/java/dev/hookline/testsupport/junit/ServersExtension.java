@@ -58,7 +58,10 @@ public final class ServersExtension implements BeforeAllCallback {
     return get(ServerType.CLICKHOUSE, EmbeddedClickHouse.class);
   }
 
-  /** Rejects the classes that Surefire selects by their names: unit tests start no server. */
+  /**
+   * Throws if the class is named like a unit test, which Surefire would run, because unit tests
+   * must not start servers.
+   */
   static void requireIntegrationTest(Class<?> testClass) {
     String name = testClass.getNestHost().getSimpleName();
     if (name.matches("Test.*|.*Test(s|Case)?")) {

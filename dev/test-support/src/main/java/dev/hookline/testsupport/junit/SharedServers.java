@@ -29,7 +29,7 @@ final class SharedServers {
               "test-servers-" + ProcessHandle.current().pid()));
   private final Map<ServerType, ManagedService> running = new EnumMap<>(ServerType.class);
 
-  /** The instance of this JVM, closed at its end. */
+  /** Returns the single instance of this JVM, whose servers are stopped when the JVM exits. */
   static synchronized SharedServers instance() {
     if (instance == null) {
       SharedServers servers = new SharedServers();
@@ -59,7 +59,8 @@ final class SharedServers {
 
   /** Stops the servers and deletes their data, but not their logs. */
   private synchronized void end() {
-    // A clean stop of either takes up to 5 s, and only saves data that is deleted next.
+    // Kill ClickHouse and Kafka, because a clean stop takes up to 5 s and only saves data that is
+    // deleted next.
     Stream.of(ServerType.CLICKHOUSE, ServerType.KAFKA)
         .filter(running::containsKey)
         .forEach(type -> running.get(type).kill());

@@ -62,17 +62,17 @@ public final class TwoShards implements BeforeAllCallback, AfterAllCallback {
     }
   }
 
-  /** Returns an engine, from 0. A test that kills it must restart it. */
+  /** Returns the ClickHouse server with index 0 or 1. A test that kills it must restart it. */
   public EmbeddedClickHouse engine(int index) {
     return engines.get(index);
   }
 
-  /** The URLs of both shards, as the sink takes them. */
+  /** Returns the URLs of both shards, in the format of the sink's endpoint setting. */
   public String urls() {
     return engine(0).httpUrl() + ";" + engine(1).httpUrl();
   }
 
-  /** A directory that is deleted with the engines. */
+  /** Returns a temporary directory that is deleted after the test class. */
   public Path directory() {
     return directory;
   }

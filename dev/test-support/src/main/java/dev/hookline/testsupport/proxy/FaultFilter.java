@@ -6,9 +6,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the HTTP/1.1 requests of a connection and applies the faults. A request starts with the
- * first byte after a response. Pipelining and "100 Continue" are not supported. The threads of both
- * directions share one filter.
+ * Splits the bytes of one proxied connection into HTTP/1.1 requests and responses, and applies the
+ * proxy's faults to them. A request starts with the first byte after a response, so pipelining and
+ * "100 Continue" are not supported. The threads of both directions share one filter.
  */
 final class FaultFilter {
   private static final String STATUS_OK = "HTTP/1.1 200";
@@ -54,7 +54,8 @@ final class FaultFilter {
   /**
    * Handles bytes from the client.
    *
-   * @return the number of bytes to pass on; if less than {@code length}, cut the connection then
+   * @return the number of bytes to pass on; if it is less than {@code length}, the caller must cut
+   *     the connection after them
    */
   synchronized int request(byte[] bytes, int length) {
     if (responseStarted) {
@@ -83,8 +84,8 @@ final class FaultFilter {
   /**
    * Handles bytes from the server. Only a response with status 200 can be dropped.
    *
-   * @return the bytes to pass on, none while the status is not known yet; empty to cut the
-   *     connection
+   * @return the bytes to pass on, which are an empty array while the status is not known yet; or an
+   *     empty Optional if the caller must cut the connection
    */
   synchronized Optional<byte[]> response(byte[] bytes, int length) {
     responseStarted = true;

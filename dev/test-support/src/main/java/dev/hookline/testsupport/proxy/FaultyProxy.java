@@ -19,13 +19,13 @@ import javax.net.ServerSocketFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A TCP proxy on 127.0.0.1 that causes network faults on request: it cuts or delays connections,
+ * A TCP proxy on 127.0.0.1 that causes network faults on demand: it cuts or delays connections,
  * cuts a request in its body, holds a request, or drops a response. Thread-safe.
  */
 public final class FaultyProxy implements AutoCloseable {
   /**
-   * Further connections are closed at once. This is enough for all Kafka clients of a stack, and
-   * for the connections that killed clients leave behind.
+   * The maximum number of open connections, beyond which new ones are closed at once. It is enough
+   * for all Kafka clients of a stack, and for the connections that killed clients leave behind.
    */
   private static final int MAX_CONNECTIONS = 512;
 
@@ -58,12 +58,15 @@ public final class FaultyProxy implements AutoCloseable {
     return to(port, ServerSocketFactory.getDefault(), InetAddress.getLoopbackAddress());
   }
 
-  /** Opens a proxy with other sockets, such as for TLS, or on an address that containers reach. */
+  /**
+   * Opens a proxy with a custom socket factory, such as for TLS, or on an address that containers
+   * can reach.
+   */
   public static FaultyProxy to(int port, ServerSocketFactory sockets, InetAddress address) {
     return to(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), sockets, address);
   }
 
-  /** Opens a proxy on an address, for a server on any host. */
+  /** Opens a proxy that listens on the given address and forwards to a server on any host. */
   public static FaultyProxy to(
       InetSocketAddress target, ServerSocketFactory sockets, InetAddress address) {
     try {
@@ -108,7 +111,7 @@ public final class FaultyProxy implements AutoCloseable {
     cutting = false;
   }
 
-  /** Cuts all connections, and each new connection. */
+  /** Closes all connections, and closes every new connection until {@link #pass} is called. */
   public void cut() {
     cutting = true;
     for (ProxiedConnection connection : connections) {
@@ -117,24 +120,25 @@ public final class FaultyProxy implements AutoCloseable {
     }
   }
 
-  /** Delays each chunk, in both directions. */
+  /** Delays each chunk of bytes in both directions, until {@link #pass} is called. */
   public void delay(Duration delay) {
     this.delay = delay;
     cutting = false;
   }
 
   /**
-   * Cuts the next request with a long enough body.
+   * Cuts the connection partway through the body of the next matching request whose body is long
+   * enough.
    *
    * @param marker a text in the request's head, such as {@code POST}
-   * @param bytes the position of the cut in the body, including the sizes of chunks
+   * @param bytes the position of the cut in the body, counting the chunk headers of a chunked body
    */
   public OneShotFault cutBodyAfter(String marker, long bytes) {
     return arm(OneShotFault.cutBody(marker, bytes));
   }
 
   /**
-   * Drops the next response with status 200, and cuts the connection.
+   * Drops the next 200 response to a matching request, and cuts the connection.
    *
    * @param marker a text in the request's head, such as {@code POST}
    */
@@ -152,9 +156,10 @@ public final class FaultyProxy implements AutoCloseable {
   }
 
   /**
-   * Holds the next matching request until the hold is released, up to 5 minutes. The server gets
-   * the request even after the client has closed the connection, unless the client has reset it. It
-   * arrives on a new connection, so the client must send the head in one piece.
+   * Holds the next matching request until the hold is released, for up to 5 minutes. The server
+   * then gets the request even if the client has closed the connection, unless the client has reset
+   * it. The request is forwarded on a new connection, so the client must send its head in one
+   * piece.
    *
    * @param marker a text in the request's head
    */
@@ -163,7 +168,7 @@ public final class FaultyProxy implements AutoCloseable {
   }
 
   /**
-   * Counts the responses to later requests.
+   * Returns a counter of the responses to later matching requests whose head contains a text.
    *
    * @param marker a text in the request's head
    * @param text a text in the response's head, in upper or lower case, such as {@code "HTTP/1.1
@@ -245,7 +250,7 @@ public final class FaultyProxy implements AutoCloseable {
     connections.remove(ended);
   }
 
-  /** Delays one chunk. */
+  /** Sleeps for the configured delay, if any, before a chunk is forwarded. */
   void awaitDelay() throws InterruptedException {
     Duration current = delay;
     if (current.isZero()) {

@@ -5,7 +5,7 @@ import java.nio.charset.StandardCharsets;
 
 /** Collects the head of an HTTP/1.1 request or response, up to its empty line. */
 final class HttpHead {
-  /** The rest of a longer head is ignored. */
+  /** The maximum number of bytes that are kept. The rest of a longer head is ignored. */
   private static final int MAX_BYTES = 64 << 10;
 
   /** The last four bytes of a head. */

@@ -61,12 +61,15 @@ public final class OneShotFault {
     return requestHead.contains(marker) && state.compareAndSet(State.ARMED, State.CLAIMED);
   }
 
-  /** Ends the reservation: the request ended without the fault. */
+  /**
+   * Makes the fault available again, after the request that reserved it has ended without
+   * triggering it.
+   */
   void unclaim() {
     state.compareAndSet(State.CLAIMED, State.ARMED);
   }
 
-  /** Marks the fault as applied; false if it was cancelled since the reservation. */
+  /** Marks the fault as applied. Returns false if it was cancelled after it was reserved. */
   boolean markApplied() {
     return state.compareAndSet(State.CLAIMED, State.APPLIED);
   }

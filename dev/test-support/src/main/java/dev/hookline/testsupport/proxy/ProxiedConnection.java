@@ -65,7 +65,10 @@ final class ProxiedConnection {
     }
   }
 
-  /** The server would close an idle connection during a long hold. */
+  /**
+   * Closes the connection to the server, waits for the hold to end, and opens a new connection,
+   * because the server would close an idle connection during a long hold.
+   */
   private void reconnectAfterHold() throws IOException, InterruptedException {
     Socket idle = server;
     server = new Socket();

@@ -9,8 +9,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Delays requests in a {@link FaultyProxy} until it is released or a timeout passes. The server has
- * not received their whole head. Thread-safe.
+ * Holds requests in a {@link FaultyProxy} until it is released or times out. While a request is
+ * held, the server has not received its complete head. Thread-safe.
  */
 public final class RequestHold implements AutoCloseable {
   private static final Duration TIMEOUT = Duration.ofMinutes(5);

@@ -1,4 +1,4 @@
-/** A TCP proxy that causes network faults. */
+/** Proxies for tests: a TCP proxy that causes network faults, and an HTTP proxy for ClickHouse. */
 @NullMarked
 package dev.hookline.testsupport.proxy;
 

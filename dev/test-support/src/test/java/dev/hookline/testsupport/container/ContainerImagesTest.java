@@ -25,7 +25,10 @@ class ContainerImagesTest {
     assertThatThrownBy(() -> ContainerImages.of(ServerType.FLINK)).hasMessageContaining("FLINK");
   }
 
-  /** Their names are written into its classes: other ones would be pulled for nothing. */
+  /**
+   * Testcontainers hard-codes these image names, so pulling any other image in advance would be
+   * useless.
+   */
   @Test
   void theReaperAndTheGatewayAreWhatTestcontainersStarts() throws Exception {
     assertThat(constantsOf("utility/RyukContainer")).contains(ContainerImages.reaper());

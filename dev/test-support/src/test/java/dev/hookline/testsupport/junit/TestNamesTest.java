@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** The tiers select classes by the end of their names, so any other name would be in no tier. */
+/**
+ * Checks the names of test classes. The test tiers select classes by suffix, so a class with any
+ * other name would never run.
+ */
 class TestNamesTest {
   private static final Pattern TEST_METHOD =
       Pattern.compile("(?m)^ *@(\\w*Test|TestFactory|TestTemplate|Property|Example)\\b");

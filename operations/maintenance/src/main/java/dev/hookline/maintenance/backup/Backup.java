@@ -23,13 +23,14 @@ public record Backup(String name, String base) {
   }
 
   /**
-   * Returns the start time by ClickHouse's clock, or a later time if that clock was ahead before.
+   * Returns the time in the backup's name. That is its start by ClickHouse's clock, or a later time
+   * if an earlier backup was made while the clock was ahead.
    */
   public Instant time() {
     return NAME.parse(name, Instant::from);
   }
 
-  /** Returns true if it needs no other backup. */
+  /** Returns whether this is a full backup, which needs no other backup to be restored. */
   public boolean isFull() {
     return name.equals(base);
   }
@@ -38,7 +39,10 @@ public record Backup(String name, String base) {
     return new Backup(base, base);
   }
 
-  /** Backups that need each other share a folder, so that they are removed together. */
+  /**
+   * Returns the backup's relative path. A full backup and its incremental backups (a chain) share a
+   * folder, so that they are removed together.
+   */
   String path() {
     return base + "/" + name;
   }

@@ -12,9 +12,10 @@ import java.util.Optional;
  * @param to an absolute folder on ClickHouse's machine, or the URL of a folder in an S3 bucket
  * @param accessKeyId for S3; without it, ClickHouse uses credentials of its own
  * @param secretAccessKey for S3
- * @param interval between two backups of the worker; without it, the worker makes none
- * @param fullInterval the age of the newest full backup at which the next backup is a full one
- * @param keep how many chains the worker keeps in a folder on its own machine; 0 keeps all
+ * @param interval the time between two scheduled backups; without it, the worker makes none
+ * @param fullInterval how old the newest full backup may get before another full backup is made
+ * @param keep how many chains (a full backup with its incremental backups) the worker keeps if the
+ *     folder is on its own machine; 0 keeps all
  */
 public record BackupConfig(
     @Setting(example = "https://my-bucket.s3.eu-west-1.amazonaws.com/hookline") Optional<String> to,
@@ -27,7 +28,7 @@ public record BackupConfig(
   /** Matches a folder or a URL without quotes, globs and credentials. */
   private static final String LOCATION = "(/|https?://(?!.*@))[^'\\\\*?{}\\p{Cntrl}]+";
 
-  /** Validates the location, and that the settings fit together. */
+  /** Validates the location, and the settings that depend on each other. */
   public BackupConfig {
     if (to.isPresent() && !to.get().matches(LOCATION)) {
       throw new SettingException(

@@ -11,8 +11,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The folder or bucket with the backups. ClickHouse reads and writes it. Paths and credentials are
- * literals: BACKUP and RESTORE are DDL, and a query parameter would put a secret into a URL.
+ * Builds and runs the SQL by which ClickHouse accesses the folder or bucket with the backups. Paths
+ * and credentials are written as literals, because BACKUP and RESTORE are DDL, and a query
+ * parameter would put a secret into a URL.
  */
 final class BackupLocation {
 
@@ -43,13 +44,16 @@ final class BackupLocation {
     return root;
   }
 
-  /** Returns what follows TO or FROM: the backup, and the start of a SETTINGS clause. */
+  /**
+   * Returns the SQL that follows TO in a BACKUP or FROM in a RESTORE. It ends with a SETTINGS
+   * clause, to which the caller may append.
+   */
   String clause(Backup backup) {
     String clause = engine(backup) + " SETTINGS async = 0";
     if (backup.isFull()) {
       return clause;
     }
-    // Without credentials, because ClickHouse writes this argument into the backup.
+    // base_backup gets no credentials, because ClickHouse writes its value into the backup.
     return isFolder() || credentials.isEmpty()
         ? clause + ", base_backup = " + engine(backup.full())
         : clause
@@ -76,7 +80,8 @@ final class BackupLocation {
     try {
       return client.text(sql, "TSVRaw").lines().toList();
     } catch (ClickHouseException e) {
-      // An error may quote the statement. So the cause is dropped, too.
+      // The error may quote the statement with its credentials, so the message is masked and the
+      // cause is dropped.
       String message = String.valueOf(e.getMessage());
       for (String secret : credentials) {
         message = message.replace(Literals.of(secret), "'****'").replace(secret, "****");

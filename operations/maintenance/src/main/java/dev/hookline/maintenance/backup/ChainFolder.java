@@ -12,7 +12,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * A folder of backups, as this machine sees it. ClickHouse has no statement that deletes a backup.
+ * Accesses the backup folder through the local file system, for what ClickHouse cannot do: syncing,
+ * marking and deleting backups. A chain is a full backup with its incremental backups.
  */
 record ChainFolder(Path root) {
 
@@ -21,9 +22,9 @@ record ChainFolder(Path root) {
   }
 
   /**
-   * Makes a backup, and syncs its files, which ClickHouse never does. Until then, the file {@code
-   * .unsynced} marks the backup as incomplete. A location that is no folder of this machine is not
-   * synced.
+   * Runs a backup and then syncs its files to disk, which ClickHouse never does. Until then, an
+   * {@code .unsynced} file marks the backup as incomplete. If the location is not a writable local
+   * folder, nothing is synced.
    *
    * @param copy lets ClickHouse write the backup
    */
@@ -51,7 +52,7 @@ record ChainFolder(Path root) {
     }
   }
 
-  /** Marks a backup as the worker's, if it is in a folder of this machine. */
+  /** Marks a backup as made by the worker's schedule, if it is in a folder of this machine. */
   void markScheduled(Backup backup) {
     try {
       if (contains(backup) && Files.isWritable(root)) {

@@ -5,7 +5,8 @@ import java.util.List;
 /**
  * What a restore did.
  *
- * @param addedRows the rows of all tables that the database lacked
- * @param skippedTables tables that have rows and do not replace duplicates; they were not changed
+ * @param addedRows the number of rows that were added, over all tables
+ * @param skippedTables the tables that were left unchanged, because they already have rows and
+ *     their engine does not remove duplicates
  */
 public record RestoreResult(Backup backup, long addedRows, List<String> skippedTables) {}

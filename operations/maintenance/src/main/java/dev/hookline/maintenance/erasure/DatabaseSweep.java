@@ -15,7 +15,10 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** One sweep of the tables in ClickHouse, up to the tables that users compute from them. */
+/**
+ * One pass of an erasure over ClickHouse (a sweep). It replaces the erased strings in the stored
+ * tables, and then refreshes the tables that users compute from them.
+ */
 final class DatabaseSweep {
 
   static final String EVENTS = "normalized_events";
@@ -43,7 +46,10 @@ final class DatabaseSweep {
     this.progress = progress;
   }
 
-  /** Sweeps tables, of which the events are the first, and counts the changed rows by table. */
+  /**
+   * Sweeps the tables, and returns the number of changed rows by table. The table of events must be
+   * first in the list.
+   */
   Map<String, Long> sweepTables(List<MergeTreeTable> tables, boolean allRows) {
     journal.load();
     if (!allRows) {
@@ -52,7 +58,8 @@ final class DatabaseSweep {
     RowRewrite.completeCommitted(writer, tables, failures);
     PartitionMutation.dropAbandoned(writer);
     List<String> stored = userTables.storedTables();
-    // A user's row counts as swept only if it is older than the sweep of the events.
+    // A row in a user's table counts as swept only if it was inserted before the events were swept,
+    // so the block numbers are read first.
     Map<String, List<PartitionHead>> covered =
         stored.isEmpty() ? Map.of() : PartitionHead.all(writer);
     Map<String, List<PartitionHead>> heads = PartitionHead.all(writer);
@@ -77,7 +84,10 @@ final class DatabaseSweep {
     return counts;
   }
 
-  /** Brings the changes of this sweep, and of killed sweeps, to the users' computed tables. */
+  /**
+   * Refreshes the users' computed tables, so that they reflect the changes of this sweep and of
+   * earlier sweeps that were killed.
+   */
   void refresh(boolean allRows) {
     if (allRows || journal.hasNewErasures()) {
       progress.accept("refreshing the users' tables");
@@ -87,7 +97,10 @@ final class DatabaseSweep {
     }
   }
 
-  /** Sweeps some events. It leaves a user's table that fails to the next sweep of all tables. */
+  /**
+   * Sweeps the events that match an SQL condition. If a user's table fails, the next sweep of all
+   * tables handles it.
+   */
   void sweepEvents(Sql events) {
     MergeTreeTable table = Objects.requireNonNull(MergeTreeTable.all(writer).get(EVENTS));
     Sql partitions =
@@ -105,7 +118,8 @@ final class DatabaseSweep {
   }
 
   /**
-   * Returns the partitions that need a sweep, once all their rows up to the head are visible.
+   * Returns the table's partitions that have unswept rows. On a replicated table it first waits for
+   * running inserts, so that all rows up to each partition's last block are visible.
    *
    * @param sources the tables whose materialized views may write to this table
    */
@@ -133,7 +147,7 @@ final class DatabaseSweep {
       }
       swept.markSwept(table, partition);
       if (table.hasColumn("payload")) {
-        // A month of payloads takes long, so a restart must not repeat it.
+        // Saves the progress now, because a month of payloads takes too long to sweep again.
         swept.save();
       }
     }
@@ -157,7 +171,10 @@ final class DatabaseSweep {
     return new SweptRows(table, partition.id(), swept.firstUnsweptBlock(table, partition));
   }
 
-  /** Returns false if a user's table may still have texts from the removed payloads. */
+  /**
+   * Sweeps rows of events, and then the texts that users' tables took from the removed payloads.
+   * Returns false if a user's table failed, and so may still have such texts.
+   */
   private boolean sweepEventRows(SweptRows rows) {
     sweepRows(rows, events -> userTables.beforePayloadRemoval(rows.partition(), events));
     boolean isComplete = true;

@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A text without the escapes of JSON, URLs and forms, in Unicode's composed form (NFC). It maps
+ * A text in which JSON, URL and form escapes are decoded, normalized to Unicode NFC. It can map
  * each offset back to the original text.
  */
 final class DecodedText {
@@ -33,7 +33,7 @@ final class DecodedText {
 
   private final String text;
 
-  /** For each character and for the end, the offset in the original. Null if they are equal. */
+  /** The original offset of each character and of the text's end. Null if nothing was decoded. */
   private final int @Nullable [] offsets;
 
   private DecodedText(String text, int @Nullable [] offsets) {
@@ -43,12 +43,12 @@ final class DecodedText {
 
   static DecodedText of(String original) {
     DecodedText decoded = new DecodedText(original, null);
-    // A rejected record keeps its form as it was received.
+    // The payload of a rejected record is stored as received, so it may be form-encoded.
     boolean isForm = original.startsWith("payload=") || LOOKS_LIKE_FORM.matcher(original).matches();
     if (isForm) {
       decoded = decoded.replace(FORM_ESCAPE, escape -> URLDecoder.decode(escape, UTF_8));
     }
-    // Elsewhere a backslash can be literal, as in C:\tom.
+    // Outside JSON, a backslash can be literal, as in C:\tom.
     boolean hasJsonEscapes = isForm || looksLikeJson(original) || original.contains("\\u");
     if (hasJsonEscapes && decoded.text.contains("\\")) {
       decoded = decoded.replace(JSON_ESCAPE, DecodedText::unescape);

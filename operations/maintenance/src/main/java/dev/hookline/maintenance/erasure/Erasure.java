@@ -4,7 +4,10 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A row of the table {@code erasures}. It is all that Hookline keeps of an erased {@link Term}. */
+/**
+ * A row of the {@code erasures} table: the keyed hash and the length of an erased {@link Term}.
+ * Hookline does not keep the term itself.
+ */
 record Erasure(String keyId, String hash, int length, boolean isWord) {
 
   private static final Pattern LINE =

@@ -9,11 +9,11 @@ import java.util.Optional;
  * Where erasures are kept outside ClickHouse.
  *
  * @param directory holds the key and the list of erasures; the first erasure creates both
- * @param key replaces the key in the directory, for processes that share no disk
+ * @param key the HMAC key to use instead of the directory's key, for processes that share no disk
  */
 public record ErasureConfig(Optional<Path> directory, Optional<Secret> key) {
 
-  /** No directory and no key. That is enough while nothing has been erased. */
+  /** Settings without a directory or a key, which are enough while nothing has been erased. */
   public static final ErasureConfig NONE = new ErasureConfig(Optional.empty(), Optional.empty());
 
   private static final int MIN_KEY_LENGTH = 32;

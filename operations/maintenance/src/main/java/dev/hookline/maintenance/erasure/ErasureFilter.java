@@ -6,15 +6,15 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Applies the erasures to what a command prints from copies that no sweep can change: Kafka's
- * records, and the events that wait in the outbox. It only reads. Not thread-safe.
+ * Hides erased strings in the output of commands that read data which an erasure cannot change:
+ * Kafka's records, and the events that wait in the outbox. It writes nothing. Not thread-safe.
  */
 public final class ErasureFilter {
 
   private final Optional<Scrubber> scrubber;
 
   /**
-   * Reads the erasures, for which the analyst's client is enough.
+   * Loads the recorded erasures. The read-only analyst's client is enough for that.
    *
    * @throws HooklineException if ClickHouse fails, or there are erasures and their key is missing
    */
@@ -27,13 +27,13 @@ public final class ErasureFilter {
             : Optional.of(new Scrubber(store.key(erasures), erasures));
   }
 
-  /** Returns whether a sweep would remove this body of a source's event. */
+  /** Returns whether an event's body has an erased string, so that an erasure would remove it. */
   public boolean isErased(String source, String body) {
     return scrubber.isPresent()
         && !scrubber.get().scrubEvent(source, body, FieldRole.TEXT).equals(body);
   }
 
-  /** Returns a message, which may quote a body, with placeholders. */
+  /** Replaces the erased strings in a message, which may quote a body, by placeholders. */
   public String scrub(String message) {
     return scrubber.map(erased -> erased.scrub(message, FieldRole.TEXT)).orElse(message);
   }

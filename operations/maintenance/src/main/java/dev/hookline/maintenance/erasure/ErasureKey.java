@@ -8,8 +8,8 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * The HMAC key of the erasures. Without it, a hash cannot be tested against a guessed name. Not
- * thread-safe.
+ * The HMAC key with which erased strings are hashed. Without the key, a hash cannot be tested
+ * against a guessed name. Not thread-safe.
  */
 final class ErasureKey {
 

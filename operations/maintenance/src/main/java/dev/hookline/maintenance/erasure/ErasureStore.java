@@ -24,8 +24,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Keeps the erasures twice: in ClickHouse, for all processes, and in a file, which a restored
- * backup cannot roll back. Erasures are only ever added, so the union of both copies is correct.
+ * Stores the list of erasures in two places: in ClickHouse, where all processes can read it, and in
+ * a file, which the restore of a backup cannot roll back. Erasures are only ever added, so the
+ * union of both copies is correct.
  */
 final class ErasureStore {
 
@@ -70,7 +71,7 @@ final class ErasureStore {
     // Validates the key before any copy, so that erasures of two keys are never mixed.
     key(erasures);
     if (directory.isPresent() && !inFile.containsAll(erasures)) {
-      // The first line break ends a line that a killed process has left.
+      // The leading line break ends any partial line that a killed process has left.
       write(LIST_FILE, "\n" + lines(erasures, inFile));
     }
     if (!inTable.containsAll(erasures)) {
@@ -79,7 +80,10 @@ final class ErasureStore {
     return erasures;
   }
 
-  /** Returns the key of these erasures. If there are none, it creates a missing key. */
+  /**
+   * Returns the key with which these erasures were hashed, and fails if it is missing or different.
+   * If there are neither erasures nor a key yet, it generates a key.
+   */
   ErasureKey key(Set<Erasure> erasures) {
     if (erasures.isEmpty() && secret().isEmpty() && directory.isPresent()) {
       createKey(directory.get());

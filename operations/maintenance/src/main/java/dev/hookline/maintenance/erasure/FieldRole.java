@@ -4,15 +4,21 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** What a column or a JSON string holds. The role decides whether a word in it means a person. */
+/**
+ * The kind of value that a column or a JSON string holds. It decides whether a word in the value is
+ * taken to refer to a person.
+ */
 enum FieldRole {
   /** A login or a name. */
   PERSON,
   /** The id of an account. In Jira Data Center the id can be the login. */
   ACCOUNT_ID,
-  /** A provider's id of an object. It is like any other text, but its numbers stay. */
+  /** A provider's id of an object. It is treated like other text, but numbers are never erased. */
   OBJECT_ID,
-  /** A name that is no person's: a JSON key, an AI assistant, an organisation or a time zone. */
+  /**
+   * A name that never belongs to a person: a JSON key, an AI assistant, an organisation or a time
+   * zone.
+   */
   RESERVED,
   /** Any other text. */
   TEXT;

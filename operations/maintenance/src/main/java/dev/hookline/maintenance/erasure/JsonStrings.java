@@ -17,7 +17,10 @@ import java.util.function.Supplier;
 /** Applies a function to a value, or to each of its strings if the value is JSON. */
 final class JsonStrings {
 
-  /** Rejects each document that a tree would not hold completely. It is then read as text. */
+  /**
+   * A strict parser that rejects any document whose tree would lose content, such as duplicate
+   * keys. Such a document is treated as plain text.
+   */
   private static final ObjectMapper JSON =
       JsonMapper.builder()
           .enable(DeserializationFeature.FAIL_ON_READING_DUP_TREE_KEY)
@@ -26,7 +29,7 @@ final class JsonStrings {
           .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
           .build();
 
-  /** Returns the new text. The role is lazy, because few strings need it. */
+  /** Maps a string to its replacement. The role is computed lazily, as few strings need it. */
   interface Replacer extends BiFunction<String, Supplier<FieldRole>, String> {}
 
   private final Replacer replacer;
@@ -38,12 +41,18 @@ final class JsonStrings {
     this.replacer = replacer;
   }
 
-  /** Returns the new value. JSON keeps its formatting unless one of its strings changes. */
+  /**
+   * Applies the replacer to a plain text, or to each string of a JSON document. The document keeps
+   * its formatting unless a string changes.
+   */
   static String replace(String value, Supplier<FieldRole> role, Replacer replacer) {
     return replace(value, role, replacer, /* withNumbers= */ false);
   }
 
-  /** Optionally passes the numbers too, as text. A number that changes becomes a string. */
+  /**
+   * Applies the replacer to a text or to each string of a JSON document, and with {@code
+   * withNumbers} also to each number. A number that is replaced becomes a string.
+   */
   static String replace(
       String value, Supplier<FieldRole> role, Replacer replacer, boolean withNumbers) {
     JsonNode document = parse(value);
@@ -54,7 +63,7 @@ final class JsonStrings {
     return replaced.equals(document) ? value : replaced.toString();
   }
 
-  /** Returns a missing node unless the text is a JSON object or array. */
+  /** Parses a JSON object or array. Returns a missing node for any other text. */
   static JsonNode parse(String text) {
     try {
       return DecodedText.looksLikeJson(text) ? JSON.readTree(text) : JSON.missingNode();
@@ -82,7 +91,10 @@ final class JsonStrings {
     return node.isObject() ? replaceProperties(node) : node;
   }
 
-  /** A key without letters, such as a phone number, is data rather than the name of a field. */
+  /**
+   * Returns the role of an object's key. When numbers are included, a key without letters, such as
+   * a phone number, counts as data rather than as the name of a field.
+   */
   private FieldRole roleOfKey(String key) {
     FieldRole role = FieldRole.ofJsonKeys(path);
     boolean isData = withNumbers && key.chars().noneMatch(Character::isLetter);

@@ -23,11 +23,11 @@ final class OtherMeaningSearch {
   private boolean isFound;
 
   /**
-   * Creates a search without a result.
+   * Creates a search for one login.
    *
-   * @param isDerivedFromName whether the login comes from the person's name. A whole value then
-   *     means the person
-   * @param person all normalized strings of the person
+   * @param isDerivedFromName whether the login comes from the person's name. If so, a value that
+   *     equals the login is taken to mean the person
+   * @param person the person's logins, names and addresses, normalized
    */
   OtherMeaningSearch(String login, boolean isDerivedFromName, Set<String> person) {
     this.login = login;
@@ -57,7 +57,10 @@ final class OtherMeaningSearch {
         });
   }
 
-  /** An address without a login does not count, because it is often the person's own. */
+  /**
+   * Returns whether the login occurs in the address of another account. An address that comes
+   * without any login is ignored, because it is often the person's own.
+   */
   private boolean isInOtherAddress(PersonFields fields) {
     return !fields.logins().isEmpty()
         && !fields.belongTo(person)

@@ -10,8 +10,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Sweeps the messages that alert rules have put into the outbox. An event that waits there for
- * Kafka keeps its body, which must match its hash. It leaves the outbox when it is sent.
+ * Replaces erased strings in the outbox messages of alert rules. Events that wait in the outbox for
+ * Kafka are left unchanged, because their body must match its hash. They are deleted from the
+ * outbox once they are sent.
  */
 final class OutboxSweep {
 
@@ -19,19 +20,22 @@ final class OutboxSweep {
   private static final int MAX_ATTEMPTS = 5;
 
   /**
-   * Selects a page of messages. A message is settled after a minute. Until then, an insert with a
-   * lower seq may still commit.
+   * Selects a page of messages. A message counts as settled when it is a minute old, because until
+   * then an insert with a lower {@code seq} may still commit.
    */
   private static final String PAGE =
       """
       SELECT seq, id::text, created_at < now() - interval '1 minute', subject, text, headers, body, history::text
       FROM outbox WHERE rule <> '' AND seq > ? ORDER BY seq LIMIT ?""";
 
-  /** The page is small, because the body of an event can have many megabytes. */
+  /** Selects a page of events. The page is small, because a body can have many megabytes. */
   private static final String EVENTS =
       "SELECT seq, body FROM outbox WHERE rule = '' AND seq > ? ORDER BY seq LIMIT 4";
 
-  /** The index of the history among a message's texts. Its numbers are Hookline's own. */
+  /**
+   * The index of the delivery history among a message's texts. Numbers in the history come from
+   * Hookline itself, so they are never erased.
+   */
   private static final int HISTORY = 4;
 
   /** Updates a row only if it is unchanged, because a sender may add to its history at any time. */
@@ -51,7 +55,10 @@ final class OutboxSweep {
     this.outbox = outbox;
   }
 
-  /** Returns the number of messages that {@link #run} would change, and collects the remainders. */
+  /**
+   * Returns the number of messages that {@link #run} would change, and collects the strings that
+   * would still contain the name.
+   */
   long preview(Scrubber scrubber, RemainingNameCollector remainders) {
     long dirtyMessages = 0;
     for (List<StoredMessage> page = page(0, MAX_PAGE_ROWS); !page.isEmpty(); page = next(page)) {

@@ -22,21 +22,21 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * Collects new values for one partition, and applies them by a mutation. A mutation keeps each
- * row's version and block, and fires no materialized view. The server finishes it even if this
- * process dies. {@link RowRewrite} handles what a mutation cannot change.
+ * Collects the replacement values for one partition, and applies them with a ClickHouse mutation. A
+ * mutation keeps each row's version and block number, fires no materialized view, and finishes even
+ * if this process dies. {@link RowRewrite} handles what a mutation cannot change.
  *
- * <p>The new values are staged in a table, under the hash of the old values. So no statement
- * contains an erased string, and a value that somebody else has changed meanwhile is left alone.
+ * <p>The new values are staged in a table under the hash of the old values. That way no statement
+ * contains an erased string, and a value that was changed concurrently is left alone.
  */
 final class PartitionMutation {
 
-  /** The command in the names of the staging tables. */
+  /** The command name with which the names of an erasure's staging tables start. */
   static final String COMMAND = "erase";
 
   static final Duration MUTATION_TIMEOUT = Duration.ofHours(1);
 
-  /** The server holds the staged values in memory. */
+  /** The size at which staged values are applied, because the server holds them in memory. */
   private static final long MAX_STAGED_CHARS = 256L << 20;
 
   private final ClickHouseClient writer;
@@ -59,8 +59,9 @@ final class PartitionMutation {
   }
 
   /**
-   * Drops the staging tables of killed sweeps, unless an unfinished mutation reads them. Their age
-   * does not prove that the sweep is dead, because it may be paused, or the clock may have jumped.
+   * Drops the staging tables that are older than the mutation timeout, unless an unfinished
+   * mutation or a committed rewrite needs them. Their sweep was probably killed, but it may also
+   * just be paused, or the clock may have jumped.
    */
   static void dropAbandoned(ClickHouseClient writer) {
     Sql abandoned =
@@ -77,13 +78,16 @@ final class PartitionMutation {
     RowRewrite.dropUnlessCommitted(writer, writer.strings(abandoned));
   }
 
-  /** Stages a new value. A payload is removed instead, so its new value is not kept. */
+  /**
+   * Stages the replacement of a value. For a payload, the new value is ignored, because the whole
+   * payload is removed.
+   */
   void add(Column column, byte[] oldValue, String newValue) {
     if (changedColumns.isEmpty()) {
       valuesTable =
           writer.database() + "." + StagingTables.ofNewRun(writer, COMMAND).name("values");
-      // In memory only. ClickHouse does not sync this engine's files, and cannot start with a torn
-      // one.
+      // The table is not persistent, because ClickHouse does not sync the files of the Join engine,
+      // and cannot start if such a file is torn.
       writer.execute(
           Sql.of(
               "CREATE TABLE %s (old String, new String) ENGINE = Join(ANY, LEFT, old) SETTINGS persistent = 0"
@@ -115,7 +119,8 @@ final class PartitionMutation {
     changedColumns.stream()
         .filter(rows::isPayload)
         .forEach(payload -> beforeRemoval.accept(Sql.of(hasOldValue(payload))));
-    // A mutation cannot change a key. On a replicated table it cannot read the staged values.
+    // Key columns need a rewrite, because a mutation cannot change them. So does a replicated
+    // table, because the other replicas cannot read the staged values.
     Map<Boolean, List<Column>> needsRewrite =
         changedColumns.stream()
             .collect(
@@ -151,7 +156,7 @@ final class PartitionMutation {
               .bind("label", rows.mutationLabel()));
     } catch (ClickHouseException e) {
       if (e.isRejected()) {
-        // The server would retry a failed mutation for ever, and it would block later mutations.
+        // Kills the failed mutation, which the server would retry forever, blocking later ones.
         writer.execute(
             Sql.of(
                     "KILL MUTATION WHERE database = {database:String} AND position(command, {table:String}) > 0")
@@ -202,7 +207,10 @@ final class PartitionMutation {
         .formatted(valuesTable, columnId(column), oldValue);
   }
 
-  /** Separates the columns' values, because one text can name a person in only one column. */
+  /**
+   * Returns the prefix of a column's keys in the staging table. Keys are per column, because the
+   * same text may name a person in one column but not in another.
+   */
   private String columnId(Column column) {
     return rows.table().columns().indexOf(column) + ":";
   }

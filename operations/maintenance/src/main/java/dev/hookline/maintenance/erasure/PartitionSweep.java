@@ -17,20 +17,23 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * Sweeps the rows of one partition. It reads them in pages, because the server buffers each result
- * and limits the time of a query.
+ * Finds and replaces the erased strings in the rows of one partition. It reads them in pages,
+ * because the server buffers each result and limits the time of a query.
  */
 final class PartitionSweep {
 
   private static final int MAX_PAGE_ROWS = 20_000;
 
-  /** Each 10 kB of a payload count as another row, so a page has about 200 MB at most. */
+  /**
+   * An SQL aggregate for the size of a page, in which each 10 kB of payload counts as one more row.
+   * That limits a page to about 200 MB.
+   */
   private static final String ROWS_WITH_PAYLOADS =
       "count() + intDiv(sum(if(payload.null, 0, least(payload_size, 1048576))), 10000)";
 
   private static final int MAX_ROUNDS = 5;
 
-  /** The block numbers of a page, both inclusive. A merge moves no row to another page. */
+  /** A page of rows, as an inclusive range of block numbers, which merges do not change. */
   private record Page(long firstBlock, long lastBlock) {}
 
   private interface ValueVisitor {
@@ -44,7 +47,7 @@ final class PartitionSweep {
   private final List<FieldRole> roles;
   private final boolean bySpelling;
 
-  /** See {@link Scrubber#scrubBySpelling} for {@code bySpelling}. */
+  /** Creates a sweep. If {@code bySpelling} is set, it uses {@link Scrubber#scrubBySpelling}. */
   PartitionSweep(ClickHouseClient writer, Scrubber scrubber, SweptRows rows, boolean bySpelling) {
     this.bySpelling = bySpelling;
     this.writer = writer;
@@ -55,7 +58,8 @@ final class PartitionSweep {
   }
 
   /**
-   * Returns the number of rows that {@link #run} would change, and collects what would remain.
+   * Returns the number of rows that {@link #run} would change, and collects the strings that would
+   * still contain the name.
    *
    * @param removedPayloads gets each payload that would be removed
    */
@@ -76,7 +80,7 @@ final class PartitionSweep {
     return dirtyRows;
   }
 
-  /** Collects what the numeric columns contain, because {@link #run} does not change them. */
+  /** Searches the numeric columns for the person's numbers, which {@link #run} leaves there. */
   void previewNumbers(RemainingNameCollector remainders) {
     pages().forEach(page -> search(SweptRows.numberColumns(rows.table()), page, remainders));
   }
@@ -124,8 +128,9 @@ final class PartitionSweep {
   }
 
   /**
-   * Changes the rows, and returns their number. It reads changed pages again until they are clean,
-   * because another sweep may have replaced a value between the read and the mutation.
+   * Replaces the erased strings, and returns the number of changed rows. It reads changed pages
+   * again until they are clean, because another sweep may have replaced a value between the read
+   * and the mutation.
    *
    * @param beforeRemoval runs before payloads are removed, and gets an SQL condition for their rows
    */

@@ -7,10 +7,13 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
-/** Reads the payloads that may contain a string. It can return more payloads than match. */
+/** Reads the payloads that may contain a string. The result can include false positives. */
 final class PayloadSearch {
 
-  /** Matches the strings whose other encodings the server can find. */
+  /**
+   * Matches the strings that are simple enough for ClickHouse to search for. Other strings may be
+   * escaped in a payload, so all payloads are read for them.
+   */
   private static final Pattern PLAIN = Pattern.compile("[\\w .@+-]+");
 
   private static final String PAYLOADS =

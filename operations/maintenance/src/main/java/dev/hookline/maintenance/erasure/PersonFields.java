@@ -10,15 +10,18 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The normalized strings that one place in a payload has for one person. Such a place is an
- * account, the author of a commit, or a trailer.
+ * The normalized logins, names and e-mail addresses of one person at one place in a payload, such
+ * as an account object, a commit's author, or a git trailer.
  */
 record PersonFields(List<String> logins, List<String> names, List<String> addresses) {
 
   private static final Pattern TRAILER =
       Pattern.compile("(?i)-by: {0,8}+([^<\r\n]{1,160})<([^<>\\s]{3,254})>");
 
-  /** Matches the Jira ids that say nothing about a person. An older id is the first login. */
+  /**
+   * Matches the Jira account ids that reveal nothing about a person. Older ids are not opaque,
+   * because they are the account's first login.
+   */
   private static final Pattern OPAQUE_JIRA_ID =
       Pattern.compile("(?i)jirauser\\d+|\\d+|[0-9a-f-]{24,}|.*:.*");
 
@@ -26,7 +29,7 @@ record PersonFields(List<String> logins, List<String> names, List<String> addres
     return OPAQUE_JIRA_ID.matcher(id).matches();
   }
 
-  /** Passes the fields of each person within a payload. */
+  /** Finds each person within a payload, and passes their fields to the reader. */
   static void findAll(JsonNode node, String name, Consumer<PersonFields> reader) {
     if (node.isTextual()) {
       TRAILER
@@ -48,7 +51,7 @@ record PersonFields(List<String> logins, List<String> names, List<String> addres
   private static PersonFields of(JsonNode object, String name) {
     List<String> addresses = texts(object, "email", "emailAddress");
     if (object.has("user_username") || object.has("user_name")) {
-      // GitLab's push, whose other fields are not about its user.
+      // In GitLab's push event, only the user_* fields describe the user.
       return new PersonFields(
           texts(object, "user_username"), texts(object, "user_name"), texts(object, "user_email"));
     } else if (object.has("displayName")) {
@@ -66,8 +69,8 @@ record PersonFields(List<String> logins, List<String> names, List<String> addres
   }
 
   /**
-   * Returns whether these fields belong to the person with the known strings. A login or an address
-   * decides. A full name decides only if the fields have no login.
+   * Returns whether these fields belong to the person with the known strings. A matching login or
+   * address is enough. A matching full name is enough only if the fields have no login.
    */
   boolean belongTo(Set<String> known) {
     return containsAny(known, logins)

@@ -15,7 +15,8 @@ import java.util.UUID;
 
 /**
  * Records in {@code erasure_sweeps} that the users' computed tables need a refresh. A sweep adds an
- * entry before each change, because after a kill the next sweep may find nothing left to change.
+ * entry before each change, because if it is killed, the next sweep may find nothing left to change
+ * and would skip the refresh.
  *
  * <p>A sweep removes only its own entries and those that it found at its start, whose changes it
  * has completed. So it never removes the entry for a later change of a concurrent sweep.
@@ -23,15 +24,18 @@ import java.util.UUID;
 final class RefreshJournal {
 
   /**
-   * Followed by a random id and the changed table. The block is 0, or the cutoff of a refresh that
-   * has not ended.
+   * The id prefix of an entry that requests a refresh; a random id and the changed table follow.
+   * The entry's {@code block} column is 0, or the cutoff time of a refresh that is still running.
    */
   private static final String DUE = "refresh/due/";
 
-  /** Followed by the hash of a set of erasures that has reached the computed tables once. */
+  /**
+   * The id prefix of an entry which records that the computed tables were refreshed for a set of
+   * erasures; the hash of that set follows.
+   */
   private static final String DONE = "refresh/done/";
 
-  /** So many ids fit into one statement. The next sweep takes the rest. */
+  /** The number of ids that fit into one statement. The next sweep handles further entries. */
   private static final int MAX_ENTRIES = 1_000;
 
   private static final String ENTRIES =
@@ -61,19 +65,25 @@ final class RefreshJournal {
     entries.add(insert(DUE + UUID.randomUUID() + "/" + table, 0));
   }
 
-  /** Returns whether no sweep has brought this set of erasures to the computed tables yet. */
+  /** Returns whether the computed tables were never refreshed for the current set of erasures. */
   boolean hasNewErasures() {
     return read(DONE + erasuresHash).isEmpty();
   }
 
-  /** Returns when no computed table has an erased value, even if a slow one must be emptied. */
+  /**
+   * Refreshes the computed tables, and empties those whose refresh is too slow. Afterwards no
+   * computed table has an erased value.
+   */
   void refreshOrEmpty() {
     tables.refreshOrEmpty();
     insert(DONE + erasuresHash, 0);
     remove(entries);
   }
 
-  /** Refreshes if an entry asks for it. Later sweeps see the refresh of a slow table through. */
+  /**
+   * Refreshes the computed tables if an entry requests it. If a refresh is slow, a new entry makes
+   * later sweeps check that it finishes.
+   */
   void refreshIfDue() {
     if (entries.stream().anyMatch(entry -> entry.cutoff() == 0)) {
       tables.rebuildAggregates(

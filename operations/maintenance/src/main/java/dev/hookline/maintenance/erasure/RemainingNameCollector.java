@@ -19,10 +19,13 @@ public final class RemainingNameCollector {
 
   private static final int MAX_EXAMPLES = 100;
 
-  /** Keeps one frequent word, such as main, from displacing all other examples. */
+  /** A limit that keeps one frequent word, such as main, from displacing all other examples. */
   private static final int MAX_EXAMPLES_PER_WORD = 10;
 
-  /** A shorter name counts only between word boundaries: ann is in planning. */
+  /**
+   * The minimum length at which a name also matches inside a word. A shorter name would match too
+   * often, such as "ann" in "planning".
+   */
   private static final int MIN_SUBSTRING_CHARS = 5;
 
   private static final int MIN_SUBSTRING_DIGITS = 7;
@@ -50,14 +53,17 @@ public final class RemainingNameCollector {
     this.seeksNumbers = names.stream().anyMatch(NumberNotation::isNumber);
   }
 
-  /** Returns the words of a term, and the number that a sender may make of a phone number. */
+  /**
+   * Returns the words of a term. For a phone number, it adds the plain digits without leading
+   * zeros, because a sender may store it as a number.
+   */
   private static Stream<String> namesIn(String term) {
     Stream<String> words = Arrays.stream(term.split("[\\s,]+", -1));
     String number = term.replaceAll("[\\s()/-]", "").replaceFirst("^0+", "");
     return NumberNotation.isNumber(number) ? Stream.concat(words, Stream.of(number)) : words;
   }
 
-  /** Returns whether a number can be a remainder. */
+  /** Returns whether any of the names is a number, so that numeric values must be searched too. */
   boolean seeksNumbers() {
     return seeksNumbers;
   }
@@ -67,7 +73,7 @@ public final class RemainingNameCollector {
     return List.copyOf(examples);
   }
 
-  /** Returns whether there are more remainders than {@link #examples}. */
+  /** Returns whether more matches were found than {@link #examples} lists. */
   public boolean isTruncated() {
     return isTruncated;
   }
@@ -75,7 +81,8 @@ public final class RemainingNameCollector {
   /**
    * Searches a value as it will be stored after the erasure.
    *
-   * @param place where it is stored, which is shown for a number because it has no context
+   * @param place where the value is stored; it is shown next to a matching number, which has no
+   *     surrounding text
    */
   void search(String value, String place) {
     JsonStrings.replace(
@@ -112,7 +119,10 @@ public final class RemainingNameCollector {
     }
   }
 
-  /** A few digits occur in many ids and times by chance, which would displace real remainders. */
+  /**
+   * Returns whether a short number matches only as part of a longer number. Such matches occur by
+   * chance in ids and timestamps, and would displace the useful examples.
+   */
   private static boolean isInLongerNumber(String text, int start, int end) {
     return end - start < MIN_SUBSTRING_DIGITS
         && NumberNotation.isNumber(text.substring(start, end))
@@ -122,7 +132,7 @@ public final class RemainingNameCollector {
             || (end < text.length() && Character.isDigit(text.charAt(end))));
   }
 
-  /** Digits do not continue the word here, so ann2 is a remainder. */
+  /** Returns whether the match is a whole word. Digits end a word here, so "ann" matches "ann2". */
   private static boolean isWholeWord(String text, int start, int end) {
     return !(WordBoundaries.isSameWord(text, start, start - 1)
             && Character.isLetter(text.charAt(start - 1)))
@@ -152,14 +162,20 @@ public final class RemainingNameCollector {
     }
   }
 
-  /** Returns the name with the characters attached to it, which tell ann_wip from ann.yaml. */
+  /**
+   * Returns the name with its adjacent characters, by which the examples are grouped. That keeps
+   * {@code ann_wip} apart from {@code ann.yaml}.
+   */
   private static String wordAround(String text, int start, int end) {
     int from = start > 0 && text.charAt(start - 1) != ' ' ? start - 1 : start;
     int to = end < text.length() && text.charAt(end) != ' ' ? end + 2 : end;
     return text.substring(from, Math.min(text.length(), to));
   }
 
-  /** Returns the name with its context. Payloads are untrusted, so it strips terminal controls. */
+  /**
+   * Returns the name with the surrounding text. Control characters are removed, because payloads
+   * are untrusted and the result is printed to a terminal.
+   */
   private static String excerpt(String text, int start, int end) {
     int from = Math.max(0, start - MAX_CONTEXT_CHARS);
     int to = Math.min(text.length(), end + MAX_CONTEXT_CHARS);
@@ -167,7 +183,7 @@ public final class RemainingNameCollector {
     return (from > 0 ? "..." : "") + excerpt + (to < text.length() ? "..." : "");
   }
 
-  /** Removes case, accents and full width. Each character keeps its offset. */
+  /** Converts a text to lower case without accents or full-width forms, keeping all offsets. */
   private static String fold(String text) {
     char[] chars = text.toCharArray();
     for (int i = 0; i < chars.length; i++) {

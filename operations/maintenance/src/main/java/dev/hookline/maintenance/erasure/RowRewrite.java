@@ -28,7 +28,7 @@ import java.util.stream.Collectors;
  */
 final class RowRewrite {
 
-  /** In these engines a merge adds up the rows of one key, which changes their content. */
+  /** Matches the engines whose merges combine rows with the same key, changing their values. */
   private static final Pattern AGGREGATING_ENGINE =
       Pattern.compile("(Summing|Aggregating|Coalescing)MergeTree");
 
@@ -40,7 +40,7 @@ final class RowRewrite {
     this.table = table;
   }
 
-  /** Completes the rewrites that were committed by a sweep that is dead, or still active. */
+  /** Completes the committed rewrites of other sweeps, whether those were killed or still run. */
   static void completeCommitted(
       ClickHouseClient writer, List<MergeTreeTable> tables, TableFailures failures) {
     List<String> journals =
@@ -86,7 +86,8 @@ final class RowRewrite {
     String oldRows =
         "SELECT %s, toString(_partition_id) AS erase_partition FROM %s WHERE %s AND (%s)"
             .formatted(columns, table.quoted(), rows.condition(), condition);
-    // The draft must exist first. Of two concurrent rewrites, at least one then sees the other.
+    // Creates the draft before looking for other rewrites, so that of two concurrent rewrites at
+    // least one sees the other.
     writer.execute(
         rows.bind(
             "CREATE TABLE %sdraft ENGINE = MergeTree ORDER BY tuple() EMPTY AS %s"
@@ -114,8 +115,8 @@ final class RowRewrite {
 
   private void createCopies(String prefix, String condition, Map<String, String> newValues) {
     Replicas.createLocalTable(writer, prefix + "copies", table.name());
-    // Without merges the parts keep their checksums, by which a replicated table skips a
-    // repetition.
+    // Disables merges, so that the parts keep their checksums. A replicated table uses them to skip
+    // a part that is attached a second time.
     execute(
         "ALTER TABLE %scopies MODIFY SETTING max_bytes_to_merge_at_max_space_in_pool = 0"
             .formatted(prefix));
@@ -123,7 +124,8 @@ final class RowRewrite {
         table.columns().stream()
             .map(column -> newValues.getOrDefault(column.name(), column.quoted()))
             .collect(Collectors.joining(", "));
-    // A restart of ClickHouse empties the staged values. An unchanged copy would be deleted too.
+    // Fails if a restart of ClickHouse has emptied the staged values. The copies would then equal
+    // the old rows, and be deleted with them.
     execute(
         """
         INSERT INTO %scopies (%s) SELECT %s FROM %sdraft
@@ -133,7 +135,8 @@ final class RowRewrite {
   }
 
   /**
-   * Ends a rewrite, and drops its tables. Idempotent, and safe while its owner is active.
+   * Completes a rewrite if it is committed, aborts it otherwise, and drops its tables. It is
+   * idempotent, and safe while the sweep that started the rewrite is still running.
    *
    * @param label see {@link SweptRows#mutationLabel}; empty for the rewrite of another sweep
    */
@@ -147,7 +150,7 @@ final class RowRewrite {
         deleteOldRows(journal, label);
       }
     } catch (ClickHouseException e) {
-      // Without the journal, a concurrent sweep has completed the rewrite.
+      // If the journal is gone, a concurrent sweep has completed the rewrite.
       if (exists(journal)) {
         throw e;
       }
@@ -156,7 +159,10 @@ final class RowRewrite {
     StagingTables.drop(writer, prefix + "copies");
   }
 
-  /** Waits for all replicas, because no replica may delete a row before it has the copy. */
+  /**
+   * Moves the changed copies into the table. It waits for all replicas, because no replica may
+   * delete an old row before it has the copy.
+   */
   private void publishCopies(String copies) {
     String statement =
         table.isReplicated()
@@ -168,13 +174,16 @@ final class RowRewrite {
     }
   }
 
-  /** Deletes until no old row is left, because a merge can change a row before its deletion. */
+  /**
+   * Deletes the rows that the journal lists. It repeats until none is left, because a merge can
+   * change a row before its deletion.
+   */
   private void deleteOldRows(String journal, String label) {
     List<Column> identity =
         AGGREGATING_ENGINE.matcher(table.engine()).lookingAt()
             ? table.columns().stream().filter(Column::isKey).toList()
             : table.columns();
-    // As text, because the hash of a NULL is NULL.
+    // The values are converted to text, because the hash of a NULL is NULL.
     String hash = "sipHash128(toString(tuple(%s)))".formatted(MergeTreeTable.quote(identity));
     String isOld =
         "_partition_id IN (SELECT erase_partition FROM %s) AND %s IN (SELECT %s FROM %s)"

@@ -15,8 +15,9 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /**
- * Replaces erased strings by placeholders. It knows only their hashes and lengths, so it hashes
- * each run of whole words that has such a length. Not thread-safe.
+ * Replaces erased strings by placeholders. It knows only the hashes and lengths of those strings,
+ * so it hashes each sequence of whole words that has one of the lengths, and looks the hash up. Not
+ * thread-safe.
  *
  * <p>Each string has its own placeholder, whatever its case and its escapes. So equal values stay
  * equal and different values stay different, and no join or metric changes.
@@ -26,11 +27,17 @@ final class Scrubber {
   private static final int MAX_CACHED_LOOKUPS = 200_000;
   private static final int MAX_CONTEXT_CHARS = 100;
 
-  /** Precedes a login in a mention or a profile's URL. With a slash, it is a package or a team. */
+  /**
+   * Matches the text before a login in a mention or a profile URL. If a slash follows the name, it
+   * is a package or a team instead.
+   */
   private static final Pattern BEFORE_MENTION =
       Pattern.compile("((?<![\\w./-])[@＠]|://(www\\.)?git(hub|lab)\\.[\\w.-]+/)\\z");
 
-  /** Precedes a login in Jira's mentions, github:ada, a merge's subject and malformed JSON. */
+  /**
+   * Matches the text before a login in a Jira mention, in an id such as {@code github:ada}, in a
+   * URL's query, in a merge commit's subject, or in malformed JSON.
+   */
   private static final Pattern BEFORE_LOGIN =
       Pattern.compile(
           "(\\[~|\\b(github|gitlab|gitea|jira|pagerduty):|[?&](username|ownerid)=|#\\d+ from "
@@ -52,7 +59,10 @@ final class Scrubber {
   private final BitSet lengths = new BitSet();
   private final Map<String, Optional<Erasure>> lookups = new HashMap<>();
 
-  /** If a string was erased both as a word and everywhere, it is replaced everywhere. */
+  /**
+   * Creates a scrubber. If a string was erased both as an ordinary {@linkplain Term#isWord word}
+   * and without that restriction, it is replaced everywhere.
+   */
   Scrubber(ErasureKey key, Collection<Erasure> erasures) {
     this.key = key;
     for (Erasure erasure : erasures) {
@@ -68,7 +78,7 @@ final class Scrubber {
     return new Scrubber(key, terms.stream().map(key::erasureOf).toList());
   }
 
-  /** Returns a text or a JSON document with placeholders. JSON numbers stay. */
+  /** Replaces the erased strings in a text or a JSON document. JSON numbers are not replaced. */
   String scrub(String value, FieldRole role) {
     return JsonStrings.replace(
         value, () -> role, (text, found) -> scrubText(text, found, /* bySpelling= */ false));
@@ -84,8 +94,8 @@ final class Scrubber {
   }
 
   /**
-   * Scrubs a payload, or a value from it. The numbers of a built-in provider stay, because they are
-   * its ids and counts, which equal a person's number only by chance.
+   * Scrubs a payload, or a value from it. Numbers from a built-in provider are not replaced,
+   * because they are its ids and counts, which equal a person's number only by chance.
    *
    * @param source empty if it is unknown
    */
@@ -97,8 +107,8 @@ final class Scrubber {
   }
 
   /**
-   * Like {@link #scrubWithNumbers}, but each spelling of a string gets a placeholder of its own. In
-   * the key of a typed table, {@code Ann} and {@code ann} are two objects.
+   * Like {@link #scrubWithNumbers}, but each spelling of a string gets a placeholder of its own.
+   * Typed tables need that, because {@code Ann} and {@code ann} are different keys there.
    */
   String scrubBySpelling(String value, FieldRole role) {
     return JsonStrings.replace(
@@ -129,7 +139,7 @@ final class Scrubber {
     return result.append(original, copiedUntil, original.length()).toString();
   }
 
-  /** Returns the matches from left to right. Of matches with one start, the longest is first. */
+  /** Returns the matches from left to right. Longer matches come first at the same offset. */
   private List<Match> find(String text) {
     WordBoundaries boundaries = WordBoundaries.of(text);
     BitSet starts = boundaries.starts();
@@ -181,11 +191,14 @@ final class Scrubber {
     } else if (role == FieldRole.PERSON && isPartOfName(text, match)) {
       return false;
     }
-    // Ann Smith is not the owner of the login ann.
+    // A capitalized match before a surname is someone else: "Ann Smith" is not the login ann.
     return !Character.isUpperCase(found.charAt(0)) || !follows(text, match.end(), SURNAME);
   }
 
-  /** Returns true for ann in Mary Ann or Ann de Vries. The person's own name matches whole. */
+  /**
+   * Returns whether the match is only part of a longer name, such as "ann" in "Mary Ann" or "Ann de
+   * Vries". The erased person's own full name is not affected, because it matches as a whole.
+   */
   private static boolean isPartOfName(String text, Match match) {
     return PREVIOUS_WORD.matcher(contextBefore(text, match)).find()
         || follows(text, match.end(), NEXT_WORD);

@@ -14,10 +14,16 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The table {@code erasure_sweeps}: up to which block each partition is free of erased strings. */
+/**
+ * Tracks, in the {@code erasure_sweeps} table, the block number up to which each partition is free
+ * of erased strings.
+ */
 final class SweepProgress {
 
-  /** The row with the latest time wins, so the time must grow even after a clock was set back. */
+  /**
+   * Selects the timestamp for new rows. The row with the latest time wins, so the timestamp must
+   * increase even after the clock was set back.
+   */
   private static final Sql NEXT_TIME =
       Sql.of(
           "SELECT greatest(now64(3), max(swept_at) + toIntervalMillisecond(1)) FROM erasure_sweeps");
@@ -28,7 +34,7 @@ final class SweepProgress {
   private final List<ObjectNode> unsavedRows = new ArrayList<>();
 
   /**
-   * Starts without progress.
+   * Creates an instance in which nothing counts as swept until {@link #load} is called.
    *
    * @param erasuresHash identifies the set of erasures; a new erasure invalidates all progress
    */
@@ -48,7 +54,10 @@ final class SweepProgress {
         row -> lastBlocks.put(row.partition(), row.block()));
   }
 
-  /** Returns the first block that needs a sweep. It is after the head if no block does. */
+  /**
+   * Returns the first block number that needs a sweep. If the whole partition is swept, the result
+   * is above its last block.
+   */
   long firstUnsweptBlock(MergeTreeTable table, PartitionHead partition) {
     // The first block of a replicated table has the number 0.
     long lastSwept = lastBlocks.getOrDefault(key(table, partition), -1L);
@@ -56,7 +65,7 @@ final class SweepProgress {
     return lastSwept <= partition.lastBlock() ? lastSwept + 1 : 0;
   }
 
-  /** Notes that a partition is swept up to its head. {@link #save} stores that. */
+  /** Notes that a partition is swept up to its last block. {@link #save} writes the note. */
   void markSwept(MergeTreeTable table, PartitionHead partition) {
     unsavedRows.add(
         JsonNodeFactory.instance

@@ -26,7 +26,10 @@ record SweptRows(MergeTreeTable table, String partition, long firstBlock, Sql fi
   private static final Pattern BLOCK_NUMBER_SETTING =
       Pattern.compile("enable_block_number_column = (1|true)");
 
-  /** These columns identify events. A change would break deduplication or the audit. */
+  /**
+   * The columns that identify an event. They are never erased, because that would break
+   * deduplication or the audit.
+   */
   private static final Set<String> IDENTITY_COLUMNS =
       Set.of(
           "org",
@@ -97,20 +100,20 @@ record SweptRows(MergeTreeTable table, String partition, long firstBlock, Sql fi
     if (firstBlock == 0) {
       return all;
     }
-    // The name of a part, such as all_3_9_1, has its last block. So older parts are not read.
+    // Skips older parts by their names, which contain the last block number: 9 in all_3_9_1.
     String newParts = all + " AND toInt64(splitByChar('_', _part)[3]) >= {first_block:Int64}";
     return hasBlockNumbers() ? newParts + " AND _block_number >= {first_block:Int64}" : newParts;
   }
 
   /**
    * Returns the {@link ErasureLabel} of a mutation that changes these rows and keeps their keys;
-   * empty if these are all rows.
+   * empty if the sweep covers the whole partition, or the table has no block numbers.
    */
   String mutationLabel() {
     return firstBlock == 0 || !hasBlockNumbers() ? "" : ErasureLabel.of(firstBlock);
   }
 
-  /** Binds the values of {@link #condition}. */
+  /** Binds the parameters of {@link #condition} in a statement that contains the condition. */
   Sql bind(String statement) {
     return Sql.of(statement)
         .with("filter", filter)

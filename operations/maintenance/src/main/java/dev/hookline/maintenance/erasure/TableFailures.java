@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Collects the first failure of each table, so that a broken table stops no other table. */
+/** Collects the first failure of each table, so that a sweep can continue with the others. */
 final class TableFailures {
 
   private final Map<String, String> messages = new LinkedHashMap<>();

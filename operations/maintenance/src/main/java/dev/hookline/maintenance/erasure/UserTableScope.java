@@ -7,7 +7,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Gives the owner of a user's table the rows of a sweep, and the means to find erased values. */
+/**
+ * Implements {@link ErasureScope} for one partition of a user's table, so that the code that
+ * manages the table can find and replace erased values in it.
+ */
 final class UserTableScope implements ErasureScope {
 
   private final ClickHouseClient writer;

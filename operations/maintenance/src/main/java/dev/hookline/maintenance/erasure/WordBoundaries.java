@@ -14,7 +14,10 @@ import java.util.regex.Pattern;
  */
 record WordBoundaries(BitSet starts, BitSet ends) {
 
-  /** Korean has spaces, but it attaches particles to a name. */
+  /**
+   * The scripts in which a word can end after any character. Korean is included although it has
+   * spaces, because it attaches particles to a name.
+   */
   private static final Set<UnicodeScript> SCRIPTS_WITHOUT_SPACES =
       EnumSet.of(
           UnicodeScript.HAN,
@@ -27,12 +30,13 @@ record WordBoundaries(BitSet starts, BitSet ends) {
           UnicodeScript.MYANMAR,
           UnicodeScript.TIBETAN);
 
-  /** Between two letters, these characters continue the word: ann-marie is not ann. */
+  /** The characters that continue a word between two letters, so "ann-marie" is not "ann". */
   private static final String JOINERS = "-_.";
 
   /**
-   * Follows the login in the branch of a web edit. GitLab also names the base branch. Only the
-   * usual base branches count, because ann-marie-patch-1 belongs to ann-marie.
+   * Matches what follows the login in the branch name of an edit in the web UI, such as {@code
+   * ann-patch-1}. GitLab inserts the base branch, as in {@code ann-main-patch-1}. Only the usual
+   * base branches match, because {@code ann-marie-patch-1} belongs to ann-marie.
    */
   static final String WEB_EDIT = "(-(main|master|develop))?-patch-\\d";
 
@@ -90,7 +94,7 @@ record WordBoundaries(BitSet starts, BitSet ends) {
         || neighbourScript == UnicodeScript.INHERITED;
   }
 
-  /** Counts the digits 0 to 9 as Latin, so that ann2 is one word. */
+  /** Returns the script of a character. ASCII digits count as Latin, so "ann2" is one word. */
   private static UnicodeScript scriptAt(String text, int index) {
     int letter = codePointAt(text, index);
     return letter < 128 ? UnicodeScript.LATIN : UnicodeScript.of(letter);

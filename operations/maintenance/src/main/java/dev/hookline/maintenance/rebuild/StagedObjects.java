@@ -26,7 +26,7 @@ final class StagedObjects {
   private static final String COMMAND = "rebuild";
   private static final String IDENTITY = "sipHash64(org, source, event_id)";
 
-  /** As in the migrations: on a full disk, an insert must fail. */
+  /** Makes an insert fail when the disk is nearly full, as the migrations do for live tables. */
   private static final String SETTINGS =
       "SETTINGS min_free_disk_bytes_to_perform_insert = 268435456";
 
@@ -103,7 +103,10 @@ final class StagedObjects {
     return writer.one(Sql.of(count.formatted(table.name(), isOutdated(table))), Long.class);
   }
 
-  /** Inserts the successors of outdated rows, so that readers see them after the deletion. */
+  /**
+   * Inserts the staged rows that replace outdated rows, so that queries see the replacements as
+   * soon as the outdated rows are deleted.
+   */
   void publishSuccessors(ObjectTable table) {
     String keys =
         "SELECT %s FROM %s FINAL WHERE %s".formatted(table.key(), table.name(), isOutdated(table));
@@ -138,9 +141,12 @@ final class StagedObjects {
     staging.dropAll();
   }
 
-  /** Returns an SQL condition: the row's payload was read, and no staged row equals the row. */
+  /**
+   * Returns the SQL condition for an outdated row: its event's payload was read again, and no
+   * staged row equals it.
+   */
   private String isOutdated(ObjectTable table) {
-    // As text, because the hash of a NULL is NULL.
+    // The values are converted to text, because the hash of a NULL is NULL.
     String content = "sipHash64(toString(tuple(" + table.columns() + ")))";
     String wasRead =
         IDENTITY + " IN (SELECT %s FROM %s WHERE was_read)".formatted(IDENTITY, events);

@@ -1,4 +1,4 @@
-/** Makes the objects again from the stored payloads, while the job runs. */
+/** Recomputes the objects from the stored payloads, while the job runs. */
 @NullMarked
 package dev.hookline.maintenance.rebuild;
 

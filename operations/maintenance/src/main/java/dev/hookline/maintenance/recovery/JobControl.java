@@ -6,9 +6,15 @@ package dev.hookline.maintenance.recovery;
  */
 public interface JobControl {
 
-  /** Returns once no process of the job can write. The job may be stopped or failing already. */
+  /**
+   * Stops the job, and returns once none of its processes can write. The job may already be stopped
+   * or failing.
+   */
   void stop() throws InterruptedException;
 
-  /** Discards the checkpoints of the stopped job, and starts it. It need not run yet on return. */
+  /**
+   * Discards the checkpoints of the stopped job, and starts it. The method may return before the
+   * job is running.
+   */
   void startWithoutState() throws InterruptedException;
 }

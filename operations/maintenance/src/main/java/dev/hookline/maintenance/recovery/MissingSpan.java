@@ -12,9 +12,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The time in which the gateway may have received events that neither ClickHouse nor Kafka has. It
- * depends only on the recorded truncations, and on rows whose records have left Kafka. So a
- * repeated recovery finds the same span.
+ * The time span in which the gateway may have accepted events that are now in neither ClickHouse
+ * nor Kafka. It is computed only from the recorded log truncations and from the rows whose records
+ * have left Kafka, so a repeated recovery finds the same span.
  *
  * @param from the epoch if the start is unknown; never after {@code until}
  */
@@ -23,7 +23,10 @@ public record MissingSpan(Instant from, Instant until) {
   /** How far the times of receipt may be out of order within a partition. */
   private static final Duration MARGIN = Duration.ofMinutes(1);
 
-  /** Selects the last row of each partition whose record has left Kafka. No time counts as 1970. */
+  /**
+   * Selects the last row of each partition whose record has left Kafka. A missing time of receipt
+   * is returned as the epoch.
+   */
   private static final String LAST_STORED =
       """
       SELECT topic_id, kafka_partition, max(kafka_offset) AS last_offset,
@@ -40,7 +43,8 @@ public record MissingSpan(Instant from, Instant until) {
       String topicId, int kafkaPartition, long lastOffset, Instant lastTime) {}
 
   /**
-   * Compares the stored rows with the start of the topic, and adds the truncations.
+   * Returns the span that covers all truncations, and all gaps between the last stored rows and the
+   * first records in Kafka. Empty if there are none.
    *
    * @param firstRecords the time of the first record of each partition that has one
    */
@@ -59,7 +63,7 @@ public record MissingSpan(Instant from, Instant until) {
       if (topic.isTopic(last.topicId())) {
         lastOfThisTopic.put(last.kafkaPartition(), last);
       } else {
-        // Any partition may have been the one that the job had not read to its end.
+        // Takes the earliest time, because the job may have left any partition unfinished.
         earlierTopics.merge(last.topicId(), last.lastTime(), MissingSpan::min);
         newestEarlierTopic = last.topicId();
       }
@@ -85,8 +89,8 @@ public record MissingSpan(Instant from, Instant until) {
   }
 
   /**
-   * Returns one gap with its margins. If it would run backwards, a clock has jumped. Either time
-   * may then be the wrong one, so the start is unknown.
+   * Returns the gap between two times, widened by the margin. If the times are in the wrong order,
+   * a clock has jumped and either time may be wrong, so the start is reported as unknown.
    */
   private static MissingSpan between(Instant before, Instant after, Instant now) {
     Instant from = max(Instant.EPOCH, before.minus(MARGIN));

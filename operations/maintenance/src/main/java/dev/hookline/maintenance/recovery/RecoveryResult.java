@@ -9,8 +9,8 @@ import java.util.Optional;
 /**
  * What a recovery did.
  *
- * @param removedDuplicates stored rows beyond the first of each event
- * @param truncations those that this recovery or a recent one has found
+ * @param removedDuplicates the number of duplicate event rows that were removed
+ * @param truncations the truncations of Kafka's log that this or a recent recovery has found
  * @param missing the span in which accepted events may be missing; empty if no gap was found
  * @param unfilledTables a message for each typed table that still lacks rows
  * @param accepted the losses that this recovery has accepted

@@ -3,7 +3,7 @@ package dev.hookline.maintenance.recovery;
 import java.time.Instant;
 
 /**
- * A partition that has lost the end of its log.
+ * A Kafka partition that has lost the end of its log.
  *
  * @param offset the first offset that is known to have lost its record
  * @param from when the last event before that offset was received; the epoch if it is unknown

@@ -1,4 +1,7 @@
-/** One procedure for a lost or restored ClickHouse, a lost state of the job, and a lost Kafka. */
+/**
+ * The recovery procedure, which handles a lost or restored ClickHouse database, the loss of the
+ * job's state, and the loss of Kafka's data.
+ */
 @NullMarked
 package dev.hookline.maintenance.recovery;
 

@@ -13,8 +13,9 @@ import java.util.stream.Stream;
 /**
  * Selects rejects. All conditions must hold.
  *
- * @param ids these rejects, in any state; if empty, the open rejects
- * @param reason as stored
+ * @param ids the ids of the rejects to select, whatever their state; if empty, the open rejects are
+ *     selected
+ * @param reason the reason as it is stored, such as {@code malformed_body}
  * @param org the organisation's name
  * @param limit the maximum number of rows
  */
@@ -24,7 +25,10 @@ public record RejectFilter(
   /** The maximum number of rejects that one command handles. */
   public static final int MAX_LIMIT = 10_000;
 
-  /** Within a partition the order is that of the log, which decides which duplicate counts. */
+  /**
+   * The table and clauses that select the rejects. They are ordered as in Kafka's log, because that
+   * order decides which of two duplicates is counted.
+   */
   private static final String SELECTED =
       """
       v_rejected_events
@@ -74,7 +78,7 @@ public record RejectFilter(
     }
   }
 
-  /** Replaces <code>${selected}</code> by the selected rejects. An empty value matches all. */
+  /** Replaces <code>${selected}</code> in a statement by this selection, and binds its values. */
   Sql bindTo(String statement) {
     return Sql.of(statement)
         .with("selected", SELECTED)

@@ -7,7 +7,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.contract.RejectReason;
 import java.time.Instant;
 
-/** A row of {@code v_rejected_events}, without its payload. Unreadable headers are empty. */
+/**
+ * A row of {@code v_rejected_events}, without its payload. A field is empty if its header in the
+ * Kafka record was unreadable.
+ */
 @JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
 public record RejectRow(
     int kafkaPartition,
@@ -33,24 +36,24 @@ public record RejectRow(
   }
 
   /**
-   * Returns its id in commands: {@code partition/offset}. If a truncation has removed its record,
-   * the suffix of its topic id follows, as in {@code 3/17@0a1b2c3d}.
+   * Returns the id by which commands refer to the reject: {@code partition/offset}. If a log
+   * truncation has removed its record, a suffix follows, as in {@code 3/17@0a1b2c3d}.
    */
   public String id() {
     return kafkaPartition + "/" + kafkaOffset + topicId.replaceFirst("[^@]*", "");
   }
 
-  /** The event's identity: {@code org:source:eventId}. */
+  /** Returns the event's identity: {@code org:source:eventId}. */
   public String identity() {
     return org + ":" + source + ":" + eventId;
   }
 
-  /** Whether it was rejected for this reason. */
+  /** Returns whether the event was rejected for this reason. */
   public boolean has(RejectReason candidate) {
     return reason.equals(candidate.wireName());
   }
 
-  /** All fields, as the commands print them. */
+  /** Returns the fields as JSON, as the commands print them. */
   public ObjectNode toJson() {
     return JsonNodeFactory.instance
         .objectNode()

@@ -25,12 +25,12 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * Reads rejects and stores the decisions about them. Every method can throw {@link
- * HooklineException}.
+ * Reads rejected events, and records whether an operator has replayed or dropped them. Every method
+ * can throw {@link HooklineException}.
  */
 public final class RejectTable {
 
-  /** The state of a reject whose event is in the log again, or has a row. */
+  /** The state of a reject whose event was written to Kafka again, or is already stored. */
   static final String REPLAYED = "replayed";
 
   static final String DROPPED = "dropped";
@@ -48,7 +48,7 @@ public final class RejectTable {
       SELECT concat(org, ':', source, ':', event_id) AS identity, content_hash FROM v_events
       WHERE event_id IN {event_ids:Array(String)}""";
 
-  /** So many ids of 255 escaped characters fit into one bound value. */
+  /** The number of ids, each of up to 255 escaped characters, that fit into one query parameter. */
   private static final int MAX_IDS = 250;
 
   private static final String COUNTED_PAYLOAD =
@@ -110,7 +110,7 @@ public final class RejectTable {
     return rows;
   }
 
-  /** Returns the content hash by identity, for each of these identities that has a row. */
+  /** Returns the content hash of the stored event, for each of these identities that has one. */
   Map<String, String> countedHashes(Collection<String> identities) {
     record Row(String identity, String contentHash) {}
     // A damaged record can have any text as its id.
@@ -130,7 +130,7 @@ public final class RejectTable {
     return hashes;
   }
 
-  /** Returns the payload of the event that counts under an identity; empty if it is not stored. */
+  /** Returns the payload of the stored event with this identity; empty if none is stored. */
   Optional<String> countedPayload(EventIdentity identity) {
     Sql sql =
         Sql.of(COUNTED_PAYLOAD)
@@ -180,7 +180,7 @@ public final class RejectTable {
     return rejects;
   }
 
-  /** Stores {@link #REPLAYED} or {@link #DROPPED} in one insert. It is idempotent. */
+  /** Records the decision {@link #REPLAYED} or {@link #DROPPED} in one insert. It is idempotent. */
   void mark(List<RejectRow> rejects, String decision) {
     if (rejects.isEmpty()) {
       return;

@@ -38,7 +38,7 @@ final class RejectedRecordFinder {
   private static boolean belongsTo(RejectRow reject, WireRecord wire) {
     String key = text(wire.key());
     String hash = text(wire.headers().get(Headers.CONTENT_HASH));
-    // The row has the whole key as its event id if the key does not fit the headers.
+    // If the record's key did not match its headers, the row has the whole key as its event id.
     return (key.equals(reject.identity()) || key.equals(reject.eventId()))
         && (reject.contentHash().isEmpty() || hash.equals(reject.contentHash()));
   }

@@ -50,8 +50,9 @@ public record MergeTreeTable(
       ORDER BY name""";
 
   /**
-   * Reads the tables of the client's database. The map is sorted by name. It leaves out current
-   * states and rollups, which are rebuilt instead of being backed up or erased.
+   * Reads the tables of the client's database. The map is sorted by name. It leaves out the users'
+   * aggregate tables (current states and rollups), which are rebuilt instead of being backed up or
+   * erased.
    */
   public static Map<String, MergeTreeTable> all(ClickHouseClient clickHouse) {
     Map<String, MergeTreeTable> tables = new LinkedHashMap<>();
@@ -77,7 +78,6 @@ public record MergeTreeTable(
     return quote(name);
   }
 
-  /** Returns whether the table has a column of this name. */
   public boolean hasColumn(String columnName) {
     return columns.stream().anyMatch(column -> column.name().equals(columnName));
   }

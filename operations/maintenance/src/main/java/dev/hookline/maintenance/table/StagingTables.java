@@ -6,9 +6,8 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * The temporary tables of one run of a command, such as {@code rebuild_0123456789ab_commits}. No
- * other run uses the same names. So a late statement of a killed run cannot touch the next run's
- * tables.
+ * The temporary tables of one run of a command, such as {@code rebuild_0123456789ab_commits}. Each
+ * run has its own names, so a late statement of a killed run cannot touch the next run's tables.
  */
 public final class StagingTables {
 
@@ -18,7 +17,7 @@ public final class StagingTables {
   private final String prefix;
 
   /**
-   * Creates an instance.
+   * Refers to the tables of the run with the given prefix.
    *
    * @param prefix the command and a random id, such as {@code rebuild_0123456789ab_}
    */
@@ -43,7 +42,7 @@ public final class StagingTables {
     return command + ANY_RUN;
   }
 
-  /** Returns the tables of the database whose names start with a regular expression. */
+  /** Returns the tables of the database whose names begin with a match of the pattern. */
   public static List<String> list(ClickHouseClient writer, String pattern) {
     Sql sql =
         Sql.of(
@@ -57,7 +56,7 @@ public final class StagingTables {
     list(writer, anyPrefix(command)).forEach(table -> drop(writer, table));
   }
 
-  /** Drops a table if it exists. Without the setting, ClickHouse refuses to drop over 50 GB. */
+  /** Drops a table if it exists, even above ClickHouse's default size limit of 50 GB. */
   public static void drop(ClickHouseClient writer, String table) {
     writer.execute(
         Sql.of(

@@ -20,7 +20,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Logins that also mean something else. The list of words has kafka, but not corvid or larch. */
+/**
+ * Tests logins that also have another meaning. The built-in word list contains "kafka", but not
+ * "corvid" or "larch".
+ */
 class AmbiguousLoginDetectorIT {
 
   @RegisterExtension

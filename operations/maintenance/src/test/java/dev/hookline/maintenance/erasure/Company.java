@@ -16,10 +16,13 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Collectors;
 
-/** A month of a simulated company, in which Barbara has left traces of many kinds. */
+/**
+ * Test data: a month of events of a simulated company, which name the employee Barbara in many
+ * different ways.
+ */
 public final class Company {
 
-  /** Her strings in any encoding. The login barbara2 is somebody else's. */
+  /** Matches Barbara's names and addresses in any encoding, but not the other user barbara2. */
   static final String HER_STRINGS = "(?i)barbara([^2]|$)|liskov|b@mit";
 
   private static final Instant END = Instant.parse("2026-03-15T12:00:00Z");
@@ -32,7 +35,7 @@ public final class Company {
          'message':'Ask @Barbara\\n\\nCo-authored-by: B. Liskov \\u003cb@mit.example\\u003e',
          'author':{'name':'Barbara Liskov','email':'B@mit.example','username':'barbara'}}]}""";
 
-  /** Jira Data Center, whose id of an account is its first login. */
+  /** An event from Jira Data Center, where an account's id is its first login. */
   private static final String ISSUE =
       """
       {'timestamp':1772445600000,'webhookEvent':'jira:issue_created',
@@ -44,7 +47,7 @@ public final class Company {
 
   private Company() {}
 
-  /** Writes what the job would write. A second call is a replay. */
+  /** Writes what the job would write. A second call simulates a replay of the events. */
   public static void write(ClickHouseClient writer) {
     EventLoader rows = new EventLoader();
     String block = UUID.randomUUID().toString();
@@ -66,7 +69,7 @@ public final class Company {
         "TSV");
   }
 
-  /** Writes the row of a job that has seen one event of her hour in Jira. */
+  /** Writes the hourly activity row that the job would write for Barbara's one Jira event. */
   static void writeHour(ClickHouseClient writer) {
     writer.text(
         "INSERT INTO employee_metrics_hourly (org, source, person_id, hour, issues_created, events, version, ingest_block)"
@@ -74,7 +77,7 @@ public final class Company {
         "TSV");
   }
 
-  /** Returns the tables in which any column of any stored row has one of her strings. */
+  /** Returns the tables in which any column of any stored row has one of Barbara's strings. */
   public static List<String> tablesWithHerStrings(ClickHouseClient writer) {
     Sql tables =
         Sql.of(

@@ -34,12 +34,12 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Random histories of objects give the same {@code NAME_current} as a map in memory. */
+/** Tests that for random histories of objects, {@code NAME_current} agrees with a map in memory. */
 class CurrentStateIT {
 
   private static final List<String> TYPES = List.of("created", "updated", "deleted");
 
-  /** The last two differ only in case, and an erasure replaces both. */
+  /** The objects' keys. The last two differ only in case, and an erasure replaces both. */
   private static final List<String> KEYS =
       Stream.concat(
               IntStream.range(0, 38).mapToObj(i -> "o" + i),
@@ -65,14 +65,17 @@ class CurrentStateIT {
       SELECT 'acme', c1, c2, c3, toDateTime('2024-03-02') + c4 AS time, time, toDateTime('2024-03-02') + c5, 1000 - c5, c6, generateUUIDv7()
       FROM values(%s)""";
 
-  /** The ranges are so small that each rule has ties to break. {@code cents} is unique. */
+  /**
+   * A random event. Its values come from ranges so small that each ordering rule has ties to break,
+   * except that {@code cents} is unique.
+   */
   private record Event(
       int cents, String key, String type, int second, int received, @Nullable Integer revision) {
     boolean deletes() {
       return type.equals("deleted");
     }
 
-    /** Both sources use each id. */
+    /** Returns the event id. Each id occurs once in each of the two sources. */
     String id() {
       return "e%03d".formatted(cents / 2);
     }

@@ -24,14 +24,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Every sweep includes the derived tables. Each sweep here is that of a new process. */
+/** Tests that every erasure sweep covers the derived tables. Each sweep acts as a new process. */
 class DerivedTableErasureIT {
   @RegisterExtension
   static final ServersExtension STACK = ServersExtension.with(ServerType.CLICKHOUSE);
 
   private static final String ANN = "{\"email\": \"ann@example.com\"}";
 
-  /** A refresh takes a tenth of a second for each cent. */
+  /** A derived table whose refresh takes 0.1 s for each cent of the largest order. */
   private static final String EMAILS =
       """
       -- every: 30d

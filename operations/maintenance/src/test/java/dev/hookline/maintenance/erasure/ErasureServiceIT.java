@@ -38,7 +38,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Erases Barbara from the {@link Company}. The tests are the steps of one story. */
+/** Erases Barbara from the {@link Company}. The tests run in order, and build on each other. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ErasureServiceIT {
 
@@ -46,7 +46,10 @@ class ErasureServiceIT {
   static final ServersExtension STACK =
       ServersExtension.with(ServerType.CLICKHOUSE, ServerType.POSTGRES);
 
-  /** Counts of objects, the versions and identities of events, and what is not hers. */
+  /**
+   * Queries whose results the erasure must not change: counts of objects, the versions and
+   * identities of events, and other people's data.
+   */
   private static final List<String> NUMBERS =
       List.of(
           "SELECT state, count(), uniqExact(author_id) FROM v_pull_request_objects GROUP BY ALL ORDER BY ALL",
@@ -252,7 +255,7 @@ class ErasureServiceIT {
     assertThat(summary.path("examples")).isEmpty();
   }
 
-  /** Returns the tables in which any column of any stored row has one of her strings. */
+  /** Returns the tables in which any column of any stored row has one of Barbara's strings. */
   private static List<String> traces() {
     List<String> tables = new ArrayList<>(Company.tablesWithHerStrings(writer));
     tables.addAll(

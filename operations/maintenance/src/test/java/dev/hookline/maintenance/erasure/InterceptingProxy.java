@@ -49,7 +49,7 @@ final class InterceptingProxy implements AutoCloseable {
     }
   }
 
-  /** In a form, the statement is the first field. */
+  /** Extracts the SQL statement from a request body. In a multipart form, it is the first field. */
   private static String statement(byte[] body) {
     return new String(body, UTF_8).replaceFirst("(?s)^--.*?\r\n\r\n(.*?)\r\n--.*", "$1");
   }

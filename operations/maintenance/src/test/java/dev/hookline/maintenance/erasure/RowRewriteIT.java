@@ -28,7 +28,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Erases ann in a user's own table, whose key has the login and which removes no duplicates. */
+/**
+ * Erases "ann" in a table that a user created, which has the login in its key and does not remove
+ * duplicates.
+ */
 class RowRewriteIT {
 
   @RegisterExtension
@@ -200,7 +203,7 @@ class RowRewriteIT {
             .formatted(engine));
   }
 
-  /** Two rows are equal, and a third row equals what the erasure makes of them. */
+  /** Inserts the test rows. Two are equal, and a third equals what the erasure turns them into. */
   private void insertRows() {
     run("INSERT INTO own VALUES ('ann', NULL, 1), ('bob', 'by ann', 5)");
     run(

@@ -24,7 +24,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An erasure takes a person's texts from a typed table, and only the erased numbers. */
+/**
+ * Tests that an erasure removes all of a person's texts from a typed table, but of the numbers only
+ * those that were erased themselves.
+ */
 class TypedTableErasureIT {
   @RegisterExtension
   static final ServersExtension STACK = ServersExtension.with(ServerType.CLICKHOUSE);

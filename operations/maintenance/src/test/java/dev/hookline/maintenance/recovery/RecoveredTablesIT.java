@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** The steps of a recovery that are SQL. The chaos suite runs the whole procedure. */
+/** Tests the SQL steps of a recovery. The chaos suite runs the whole procedure. */
 class RecoveredTablesIT {
 
   @RegisterExtension

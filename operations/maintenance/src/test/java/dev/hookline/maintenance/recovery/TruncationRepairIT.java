@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** The log of {@link AuditedLog} stands for what Kafka has after a truncation. */
+/** Tests the repair, with the topic of {@link AuditedLog} as what Kafka has after a truncation. */
 class TruncationRepairIT extends AuditedLog {
 
   private static final Instant RECEIVED = Instant.parse("2024-05-01T12:00:00Z");

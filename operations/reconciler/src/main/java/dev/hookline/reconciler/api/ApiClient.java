@@ -31,10 +31,10 @@ import org.apache.hc.core5.http.io.entity.StringEntity;
  * throws {@link HooklineException}.
  */
 public final class ApiClient {
-  /** Bounds every list, in case its cursors loop. */
+  /** The maximum number of pages of a list, in case its cursors form a loop. */
   private static final int MAX_PAGES = 50_000;
 
-  /** With a backoff of 1, 2, 4 … seconds: two minutes. */
+  /** With a backoff of 1, 2, 4 … seconds, these attempts take about two minutes. */
   private static final int MAX_FAILURES = 8;
 
   private static final int MAX_REQUESTS = 20;

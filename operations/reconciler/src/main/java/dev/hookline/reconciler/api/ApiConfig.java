@@ -11,17 +11,14 @@ import java.util.Optional;
  * docs/reference/configuration.md#providers-apis.
  *
  * @param org the organisation in Hookline, unless a command names one
- * @param github the GitHub API settings
- * @param gitlab the GitLab API settings
- * @param jira the Jira API settings
  */
 public record ApiConfig(Optional<String> org, GitHub github, GitLab gitlab, Jira jira) {
 
   /**
-   * GitHub, with a token or as an App.
+   * The settings for GitHub's API, which is accessed with a token or as an App.
    *
    * @param url the URL of the REST API; for an Enterprise Server {@code https://HOST/api/v3}
-   * @param owner the organisation at GitHub; empty: as in Hookline
+   * @param owner the organisation at GitHub; if empty, the organisation's name in Hookline
    * @param token a personal access token
    * @param appId the App's id or client id
    * @param appKey the App's private key as PEM
@@ -43,10 +40,11 @@ public record ApiConfig(Optional<String> org, GitHub github, GitLab gitlab, Jira
   }
 
   /**
-   * GitLab.com or a self-managed GitLab.
+   * The settings for the API of GitLab.com or a self-managed GitLab.
    *
    * @param url the server's address, without {@code /api/v4}
-   * @param group the group's full path, such as {@code acme/platform}; empty: as in Hookline
+   * @param group the group's full path, such as {@code acme/platform}; if empty, the organisation's
+   *     name in Hookline
    * @param token a personal or group access token with the scope {@code read_api}
    */
   public record GitLab(
@@ -61,10 +59,10 @@ public record ApiConfig(Optional<String> org, GitHub github, GitLab gitlab, Jira
   }
 
   /**
-   * Jira Cloud or Data Center.
+   * The settings for the API of Jira Cloud or Data Center.
    *
    * @param url such as {@code https://acme.atlassian.net}
-   * @param user Cloud: the email address of the token's owner; Data Center: empty
+   * @param user for Cloud, the email address of the token's owner; empty for Data Center
    * @param token an API token or a personal access token
    */
   public record Jira(Optional<URI> url, Optional<String> user, Optional<Secret> token) {
@@ -75,7 +73,7 @@ public record ApiConfig(Optional<String> org, GitHub github, GitLab gitlab, Jira
   }
 
   /**
-   * Gitea or Forgejo, as {@code hookline connect gitea} stores it.
+   * The settings for the API of Gitea or Forgejo, as {@code hookline connect gitea} stores them.
    *
    * @param url the server, such as {@code https://git.example.com}
    * @param token an access token with the scope read:repository

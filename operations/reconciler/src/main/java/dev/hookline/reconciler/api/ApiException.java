@@ -1,6 +1,6 @@
 package dev.hookline.reconciler.api;
 
-/** A request to a provider got no usable response. Other requests may still work. */
+/** Thrown if a request to a provider gets no usable response. Other requests may still work. */
 public final class ApiException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

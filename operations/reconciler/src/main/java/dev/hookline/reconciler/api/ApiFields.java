@@ -47,7 +47,7 @@ public final class ApiFields {
 
   /**
    * Returns whether the time at a pointer is before a limit. A missing time gives false instead of
-   * an exception, so it ends no list.
+   * an exception, so a caller that reads a list up to the limit does not stop early.
    */
   public static boolean isBefore(JsonNode node, String pointer, Instant limit) {
     try {

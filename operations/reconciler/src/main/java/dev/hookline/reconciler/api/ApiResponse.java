@@ -70,8 +70,8 @@ public record ApiResponse(int status, Map<String, String> headers, JsonNode body
   }
 
   /**
-   * Detects a rate limit. GitHub returns 403 for a rate limit and for a missing permission. GraphQL
-   * returns 200.
+   * Returns whether the request hit a rate limit. The status alone does not tell, because GitHub
+   * also uses 403 for a missing permission, and its GraphQL API responds with 200.
    */
   boolean isRateLimited() {
     return status == 429
@@ -104,7 +104,7 @@ public record ApiResponse(int status, Map<String, String> headers, JsonNode body
     return body.at("/errors/0/type").asText();
   }
 
-  /** GitLab's headers lack the prefix of GitHub's. */
+  /** Reads a rate limit header, which has the prefix {@code x-} at GitHub but not at GitLab. */
   private Optional<Long> rateLimit(String name) {
     return number("x-ratelimit-" + name).or(() -> number("ratelimit-" + name));
   }

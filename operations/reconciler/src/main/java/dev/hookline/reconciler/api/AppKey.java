@@ -18,7 +18,7 @@ import java.util.HexFormat;
 
 /** Signs the JSON Web Tokens that authenticate a GitHub App. */
 final class AppKey {
-  /** DER: version 0 and the algorithm rsaEncryption. */
+  /** The start of a PKCS#8 key in DER: version 0 and the algorithm rsaEncryption. */
   private static final byte[] RSA = HexFormat.of().parseHex("020100300d06092a864886f70d0101010500");
 
   private final String appId;

@@ -19,12 +19,18 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** GitHub's REST and GraphQL API for one organisation. Requests fail with {@link ApiException}. */
+/**
+ * A client of GitHub's REST and GraphQL APIs for one organisation. Requests fail with {@link
+ * ApiException}.
+ */
 public final class GitHubApi {
-  /** Later versions have no merge_commit_sha and no assignee. */
+  /** The REST API version to request. Later versions lack merge_commit_sha and assignee. */
   private static final String VERSION = "2022-11-28";
 
-  /** An error that may be transient is accepted in one field after this many attempts. */
+  /**
+   * The number of failed attempts after which a GraphQL response is accepted although a field has
+   * an error that may be transient.
+   */
   private static final int MAX_FIELD_FAILURES = 5;
 
   private final String owner;
@@ -93,12 +99,12 @@ public final class GitHubApi {
     return app.map(any -> installation);
   }
 
-  /** Returns the organisation's path. */
+  /** Returns the organisation's path in the API, such as {@code /orgs/acme}. */
   public String organisation() {
     return "/orgs/" + owner;
   }
 
-  /** Returns a repository's path. The owner may be left out of the name. */
+  /** Returns a repository's path in the API. The owner may be left out of the name. */
   public String repository(String name) {
     return "/repos/" + (name.contains("/") ? name : owner + "/" + name);
   }
@@ -118,8 +124,8 @@ public final class GitHubApi {
   }
 
   /**
-   * Lists a user's repositories. It merges two lists, because the first has only public
-   * repositories.
+   * Lists a user's repositories. It merges two lists, because {@code /users/NAME/repos} has only
+   * public repositories.
    */
   private List<JsonNode> repositoriesOfUser() {
     Map<String, JsonNode> byName = new LinkedHashMap<>();
@@ -136,8 +142,8 @@ public final class GitHubApi {
   }
 
   /**
-   * Asks for the user if there is no such organisation. The paths of an organisation return 404 for
-   * a personal account.
+   * Runs the request for an organisation, and on a 404 the request for a user, because the owner
+   * may be a personal account.
    */
   private static <T> T withUserFallback(Supplier<T> ofOrganisation, Supplier<T> ofUser) {
     try {
@@ -188,8 +194,8 @@ public final class GitHubApi {
   /**
    * Runs a GraphQL query. A response is not used if an error may have cut its data short.
    *
-   * @param request computes the query from the number of failed attempts, because a slow query gets
-   *     a 502
+   * @param request builds the query from the number of failed attempts, so that a retry can ask for
+   *     less, because GitHub answers a slow query with 502
    * @param pointer where the response must have an object or a list
    * @return the response; each of its {@code errors} has the path of a field that is null
    */
@@ -215,8 +221,9 @@ public final class GitHubApi {
   }
 
   /**
-   * Detects an error in a pull request's files. GitHub may never list the files of a huge pull
-   * request. The files only determine its service.
+   * Returns whether an error concerns a pull request's list of files. Such an error is tolerated,
+   * because GitHub may never list the files of a huge pull request, and the files only determine
+   * which service it belongs to.
    */
   private static boolean isAboutFiles(JsonNode error) {
     return error.path("path").valueStream().anyMatch(field -> field.asText().equals("files"));

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * The requests that set up a GitHub App. They need no installation, and fail with {@link
+ * A client for setting up a GitHub App. Its requests need no installation, and fail with {@link
  * ApiException}.
  */
 public final class GitHubAppApi {
@@ -26,7 +26,8 @@ public final class GitHubAppApi {
   }
 
   /**
-   * Exchanges the code of a manifest. GitHub answers this only once.
+   * Exchanges the temporary code of the App manifest flow for the new App's credentials. GitHub
+   * accepts each code only once.
    *
    * @return the App, with {@code id}, {@code html_url}, {@code pem} and {@code webhook_secret}
    */
@@ -38,7 +39,7 @@ public final class GitHubAppApi {
         .body();
   }
 
-  /** Sets where the App's webhook delivers, and its secret. */
+  /** Sets the URL and the secret of the App's webhook. */
   public void setWebhook(String url, Secret secret) {
     String body =
         JsonObjects.object("url", url, "content_type", "json", "secret", secret.reveal())

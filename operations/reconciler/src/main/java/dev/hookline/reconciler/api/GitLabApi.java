@@ -16,13 +16,13 @@ import java.util.function.IntFunction;
 import java.util.stream.Stream;
 
 /**
- * GitLab's API for one group. Paths are relative to {@code /api/v4}. Requests fail with {@link
- * ApiException}.
+ * A client of GitLab's API for one group. Paths are relative to {@code /api/v4}. Requests fail with
+ * {@link ApiException}.
  */
 public final class GitLabApi {
   private static final String REST = "/api/v4";
 
-  /** An error in one field is accepted after this many attempts. */
+  /** The number of failed attempts after which a GraphQL response with field errors is accepted. */
   private static final int MAX_FIELD_FAILURES = 3;
 
   private final String group;

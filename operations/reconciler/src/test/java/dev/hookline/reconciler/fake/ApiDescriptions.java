@@ -32,7 +32,7 @@ public final class ApiDescriptions {
           "sha512-RFDC2MpRBd4AxSRvUeBIVeBU7ojN/SxDfALUd7iVYOSeEK3gZaqR2MGOysj4Zh2xj2RY5fQAUT+Oqq7hWTraMA==",
           "schema.json");
 
-  /** The reference implementation, which has no dependencies. */
+  /** GraphQL's reference implementation, which has no dependencies. */
   private static final NpmPackage GRAPHQL =
       new NpmPackage(
           "graphql",
@@ -40,7 +40,8 @@ public final class ApiDescriptions {
           "sha512-mS1lbMsxgQj6hge1XZ6p7GPhbrtFwUFYi3wRzXAC/FmYnyXMTvvI3td3rjmQ2u8ewXueaSvRPWaEcgVVOT9Jnw==");
 
   /**
-   * Run on a response, a query must give that response. The generator's ids exceed GraphQL's Int.
+   * A script that runs each query against GitHub's schema with the recorded response as its data,
+   * which must reproduce the response. It shortens the simulator's ids to fit GraphQL's Int.
    */
   private static final String SCRIPT =
       """

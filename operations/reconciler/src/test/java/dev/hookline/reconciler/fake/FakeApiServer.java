@@ -34,8 +34,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * GitHub's API for hooks, their deliveries and Apps. It has a clock of its own, which the client's
- * sleeps advance. {@link ApiDescriptions} checks its responses.
+ * A fake of GitHub's API for hooks, their deliveries and Apps. It has a clock of its own, which the
+ * client's sleeps advance. {@link ApiDescriptions} checks its responses.
  */
 public class FakeApiServer implements Sleeper, AutoCloseable {
   public static final String TOKEN = "a-token";
@@ -49,7 +49,7 @@ public class FakeApiServer implements Sleeper, AutoCloseable {
   /** The first requests, with their responses. */
   public final List<Exchange> exchanges = Collections.synchronizedList(new ArrayList<>());
 
-  /** Sees each request first, and returns true if it has responded. */
+  /** A test's interceptor, which sees each request first and returns true if it has responded. */
   public volatile Predicate<Context> fault = request -> false;
 
   public volatile int pageSize = 100;
@@ -60,7 +60,9 @@ public class FakeApiServer implements Sleeper, AutoCloseable {
   private final Map<String, Function<Context, JsonNode>> routes = new LinkedHashMap<>();
   private final Map<String, JsonNode> repositories = new LinkedHashMap<>();
 
-  /** Starts with the first call of {@link #url}, so that a subclass can add routes before. */
+  /**
+   * The server. It starts at the first call of {@link #url}, so a subclass can add routes first.
+   */
   private final AtomicReference<Javalin> server = new AtomicReference<>();
 
   private Instant now;
@@ -81,7 +83,7 @@ public class FakeApiServer implements Sleeper, AutoCloseable {
     app.register(routes::put);
     routes.put("GET /orgs/{org}", request -> object("login", request.pathParam("org")));
     routes.put("GET /orgs/{org}/repos", request -> page(request, repositories.values().stream()));
-    // A test answers these requests through the field fault.
+    // A test answers these requests through the 'fault' field.
     routes.put("POST /graphql", request -> object());
     routes.put("GET /api/v1/*", request -> object());
     routes.put(
@@ -118,7 +120,7 @@ public class FakeApiServer implements Sleeper, AutoCloseable {
         });
   }
 
-  /** A client with the token, whose sleeps take no time. */
+  /** Returns a client with the token, whose sleeps take no time. */
   public GitHubApi client(Consumer<String> log) {
     return new GitHubApi(
         Settings.of(ApiConfig.GitHub.class, Map.of("url", url().toString(), "token", TOKEN)),
@@ -127,7 +129,7 @@ public class FakeApiServer implements Sleeper, AutoCloseable {
         log);
   }
 
-  /** Changes the objects as a webhook says. */
+  /** Updates the server's objects from a webhook's payload. */
   public synchronized void apply(Webhook webhook) {
     JsonNode repository = json(webhook.body()).path("repository");
     if (repository.isObject()) {
@@ -194,7 +196,7 @@ public class FakeApiServer implements Sleeper, AutoCloseable {
     return page(request, items, "page");
   }
 
-  /** One page of a list, with a link to the next one in the given parameter. */
+  /** Returns one page of a list, and links to the next page by the given query parameter. */
   public JsonNode page(Context request, Stream<? extends JsonNode> items, String parameter) {
     int size = Math.min(pageSize, number(request, "per_page", 30));
     int page = number(request, parameter, 1);

@@ -30,7 +30,7 @@ public final class GitHubApp {
     this.server = server;
   }
 
-  /** A client with a new key, as PKCS#1. */
+  /** Returns a client that authenticates as the App, with a new key in PKCS#1 format. */
   public GitHubApi client() throws GeneralSecurityException {
     keys = KeyPairGenerator.getInstance("RSA").generateKeyPair();
     byte[] pkcs8 = keys.getPrivate().getEncoded();

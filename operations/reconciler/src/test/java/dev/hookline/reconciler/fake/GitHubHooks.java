@@ -15,20 +15,20 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 
-/** One webhook with its list of deliveries. */
+/** A fake of GitHub's API for one webhook and its list of deliveries. */
 public final class GitHubHooks {
   public static final String OF_ORGANISATION = "/orgs/{org}/hooks";
   public static final String OF_REPOSITORY = "/repos/{owner}/{repo}/hooks";
   public static final String OF_APP = "/app/hook";
 
-  /** A double cannot hold it. */
+  /** The first delivery id. It is too large for a double to hold exactly. */
   private static final long FIRST_ID = (1L << 60) + 1;
 
   public volatile String scope = OF_ORGANISATION;
   public volatile String org = "acme";
   public volatile long installation = GitHubApp.INSTALLATION;
 
-  /** The redeliveries that were requested. The test makes them. */
+  /** The redeliveries that were requested. The test must deliver them itself. */
   public final Queue<Webhook> requested = new ConcurrentLinkedQueue<>();
 
   private final FakeApiServer server;
@@ -39,7 +39,7 @@ public final class GitHubHooks {
     this.server = server;
   }
 
-  /** Lists an attempt that is made now. Status 0 is a timeout. */
+  /** Adds a delivery attempt at the current time to the list. Status 0 stands for a timeout. */
   public void attempt(Webhook webhook, int status) {
     attempts.add(
         0,
@@ -103,7 +103,7 @@ public final class GitHubHooks {
     }
   }
 
-  /** The hooks of the other scopes belong to somebody else. */
+  /** Returns a hook's config. Hooks outside {@link #scope} point at another organisation. */
   private JsonNode config(String hookScope) {
     return object(
         "url",

@@ -35,13 +35,14 @@ import org.apache.hc.client5.http.classic.methods.HttpPost;
 import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
 
 /**
- * An Enterprise Server that creates one App from a manifest, installs it, and really sends its
- * deliveries. It confirms each page at once. Other requests go on to an {@link FakeApiServer}.
+ * A fake GitHub Enterprise Server that creates one App from a manifest, installs it, and really
+ * sends its deliveries. It confirms each page at once. Other requests go on to a {@link
+ * FakeApiServer}.
  */
 public final class GitHubManifests implements AutoCloseable {
   private static final String API = "/api/v3";
 
-  /** Shared, because generating a key takes seconds. */
+  /** The App's key pair. It is shared, because generating a key takes seconds. */
   private static final KeyPair KEYS = generateKeys();
 
   /** Each manifest that was posted. */
@@ -98,7 +99,7 @@ public final class GitHubManifests implements AutoCloseable {
   private static KeyPair generateKeys() {
     try {
       KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
-      generator.initialize(2048); // as GitHub's keys
+      generator.initialize(2048); // the size of GitHub's keys
       return generator.generateKeyPair();
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException(e);

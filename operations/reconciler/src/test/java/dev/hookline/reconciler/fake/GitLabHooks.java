@@ -16,7 +16,10 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
-/** GitLab's API for the webhooks of the group acme and its 200 projects, with their event logs. */
+/**
+ * A fake of GitLab's API for the webhooks of the group acme and its 200 projects, with their event
+ * logs.
+ */
 public final class GitLabHooks implements AutoCloseable {
   public final AtomicInteger requests = new AtomicInteger();
 

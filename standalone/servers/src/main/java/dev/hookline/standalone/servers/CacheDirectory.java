@@ -9,10 +9,11 @@ public final class CacheDirectory {
 
   private CacheDirectory() {}
 
-  /** {@code $HOOKLINE_CACHE}, or else {@code ~/.cache/hookline}. */
+  /** Returns {@code $HOOKLINE_CACHE} if it is set, and {@code ~/.cache/hookline} otherwise. */
   public static Path path() {
     Map<String, String> environment = System.getenv();
-    // Java takes user.home from /etc/passwd, where a service's user often has no home.
+    // Prefer $HOME, because Java takes user.home from /etc/passwd, where a service account often
+    // has no home directory.
     Path home = Path.of(environment.getOrDefault("HOME", System.getProperty("user.home")));
     String configured = environment.getOrDefault(VARIABLE, "");
     return configured.isBlank()

@@ -5,15 +5,15 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 
-/** Closes resources in reverse order and keeps all exceptions. */
+/** Closes resources in the reverse order of their opening, without losing any exception. */
 public final class CloseInReverse {
   private CloseInReverse() {}
 
   /**
    * Closes all resources, even if one of them fails.
    *
-   * @param opened in the order of opening
-   * @throws StandaloneException the first failure; the others are suppressed in it
+   * @param opened the resources, in the order in which they were opened
+   * @throws StandaloneException for the first failure, with later failures added as suppressed
    */
   public static void all(Collection<? extends AutoCloseable> opened) {
     List<AutoCloseable> reversed = new ArrayList<>(opened);

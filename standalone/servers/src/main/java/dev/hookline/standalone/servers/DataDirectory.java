@@ -14,18 +14,20 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The directory of a stack: {@code logs/<component>.log}, {@code pids/<component>.pid}, {@code
- * ports.properties}, {@code passwords/} and a directory for the data of each component.
+ * The layout of a stack's data directory. It contains {@code logs/<component>.log}, {@code
+ * pids/<component>.pid}, {@code ports.properties}, {@code passwords/}, and a subdirectory for each
+ * component's data.
  *
- * @param root absolute; created with the first file
- * @param hosts returns the host of a component by its name
+ * @param root the directory's path; it is created when the first file is written
+ * @param hosts maps a component's name to the host that it runs on
  */
 public record DataDirectory(Path root, Function<String, Host> hosts) {
   private static final Object PORTS_FILE_LOCK = new Object();
   private static final int STICKY_BIT = 1 << 9;
 
   /**
-   * Separators, quotes and patterns in the settings of Kafka, Flink, Redis, ClickHouse and Log4j.
+   * Characters that the path must not contain, because they are separators, quotes or wildcards in
+   * the settings of Kafka, Flink, Redis, ClickHouse or Log4j.
    */
   private static final Pattern UNUSABLE = Pattern.compile("[,:|'\"\\\\%*?{}\\p{Cntrl}]");
 
@@ -33,7 +35,9 @@ public record DataDirectory(Path root, Function<String, Host> hosts) {
     root = root.toAbsolutePath().normalize();
   }
 
-  /** Describes a stack on this machine's loopback interface. */
+  /**
+   * Creates the layout for a stack whose components all run on this machine's loopback interface.
+   */
   public DataDirectory(Path root) {
     this(root, component -> Host.LOCAL);
   }
@@ -44,7 +48,7 @@ public record DataDirectory(Path root, Function<String, Host> hosts) {
   }
 
   /**
-   * Creates the directory, and closes it to other users of the machine.
+   * Creates the directory, and makes it accessible only to its owner.
    *
    * @throws StandaloneException if it is a shared directory such as {@code /tmp}, if another user
    *     owns it, or if the servers cannot use its path
@@ -75,7 +79,10 @@ public record DataDirectory(Path root, Function<String, Host> hosts) {
     return root.resolve(component);
   }
 
-  /** The default folder for backups. It is outside ClickHouse's directory, to survive its loss. */
+  /**
+   * Returns the default directory for backups. It is outside ClickHouse's directory, so that the
+   * backups survive if that directory is lost.
+   */
   public Path backups() {
     return root.resolve("backups");
   }
@@ -95,8 +102,8 @@ public record DataDirectory(Path root, Function<String, Host> hosts) {
   }
 
   /**
-   * Chooses the port of a component. A free port is stored in the directory and used again at the
-   * next start.
+   * Chooses the port of a component. A port that is chosen automatically is stored in the data
+   * directory, and reused at the next start if it is still free.
    *
    * @param key the name of the port, such as {@code kafka}
    * @param requested the port to use, or 0 for a free one
@@ -127,7 +134,8 @@ public record DataDirectory(Path root, Function<String, Host> hosts) {
   }
 
   /**
-   * Checks that a stored port is free, so that {@link #choosePort} will not replace it.
+   * Checks that the port stored by an earlier start is free. Call it before {@link #choosePort} for
+   * a port that must not change.
    *
    * @throws StandaloneException if the port is in use
    */

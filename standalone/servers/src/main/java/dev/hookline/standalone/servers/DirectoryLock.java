@@ -7,7 +7,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
-/** Lets only one stack use a directory. The lock ends with the process. */
+/**
+ * A file lock that prevents two stacks from using the same directory. The operating system releases
+ * it when the process exits.
+ */
 public final class DirectoryLock implements AutoCloseable {
   private final FileChannel channel;
 
@@ -48,7 +51,7 @@ public final class DirectoryLock implements AutoCloseable {
     }
   }
 
-  /** Releases the lock. The file stays. */
+  /** Releases the lock, but leaves the lock file in place. */
   @Override
   public void close() throws IOException {
     channel.close();

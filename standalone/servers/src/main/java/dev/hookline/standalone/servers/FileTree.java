@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.stream.Stream;
 
-/** A directory with its content. */
+/** Deletes a directory recursively. */
 public final class FileTree {
   private FileTree() {}
 

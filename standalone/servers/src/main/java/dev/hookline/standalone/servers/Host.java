@@ -4,10 +4,12 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 /**
- * Where a component runs. Only the chaos suite has other hosts than {@link #LOCAL}.
+ * The network host on which a component runs. It is always {@link #LOCAL}, except in the chaos
+ * suite.
  *
  * @param address the IPv4 address on which the component listens
- * @param launcher returns a command that replaces itself with the given command on this host
+ * @param launcher wraps a command line so that it runs on this host; the wrapper must {@code exec}
+ *     the command
  */
 public record Host(String address, UnaryOperator<List<String>> launcher) {
 

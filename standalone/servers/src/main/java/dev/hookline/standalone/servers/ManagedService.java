@@ -3,17 +3,18 @@ package dev.hookline.standalone.servers;
 import java.nio.file.Path;
 
 /**
- * A component that runs as a process. Methods throw {@link StandaloneException} if the process does
- * not react in time. Any thread may call them, one at a time.
+ * A component that runs as a child process, and can be killed and restarted. The methods throw
+ * {@link StandaloneException} if the process does not react in time. They may be called from any
+ * thread, but not concurrently.
  */
 public interface ManagedService extends Server, AutoCloseable {
   /** Returns the process id, even after the process has ended. */
   long pid();
 
-  /** Whether the process exists; it may be paused. */
+  /** Returns whether the process is running or paused. */
   boolean isAlive();
 
-  /** The log file, which continues after a restart. */
+  /** Returns the log file, which is appended to across restarts. */
   Path log();
 
   /** Sends SIGKILL and waits for the end of the process. */

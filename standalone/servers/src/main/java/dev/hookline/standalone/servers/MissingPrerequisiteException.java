@@ -1,6 +1,9 @@
 package dev.hookline.standalone.servers;
 
-/** This machine lacks a program or a platform. The message is one line and says what to do. */
+/**
+ * Thrown if a required program is missing or the platform is not supported. The message is a single
+ * line that says what to do.
+ */
 public final class MissingPrerequisiteException extends StandaloneException {
   private static final long serialVersionUID = 1L;
 

@@ -33,7 +33,10 @@ public enum Password {
   private static final SecureRandom RANDOM = new SecureRandom();
   private static final int RANDOM_BYTES = 24;
 
-  /** The console does not start with a shorter secret, so a shorter secret must not be stored. */
+  /**
+   * The console's minimum secret length. A shorter secret must not be stored, because the console
+   * would then fail to start.
+   */
   private static final int MIN_CONSOLE_LENGTH = 16;
 
   /**
@@ -59,8 +62,8 @@ public enum Password {
   }
 
   /**
-   * Returns environment variables that point to the password files, and override inherited
-   * passwords.
+   * Returns the environment for a child process, which sets each password's {@code _FILE} variable
+   * and clears any password that the process would inherit.
    */
   public static Map<String, String> variables(DataDirectory stack) {
     Map<String, String> variables = new HashMap<>();
@@ -90,7 +93,7 @@ public enum Password {
     }
   }
 
-  /** Returns its name in lower case, which is also the name of its file. */
+  /** Returns the constant's name in lower case, which is also the name of the password file. */
   public String label() {
     return name().toLowerCase(Locale.ROOT);
   }
@@ -103,7 +106,7 @@ public enum Password {
     return this == READ_TOKEN || this == METRICS_TOKEN;
   }
 
-  /** Returns its file, which exists once the stack has been started. */
+  /** Returns the path of the password file, which exists once the stack has been started. */
   public Path file(DataDirectory stack) {
     return stack.data("passwords").resolve(label());
   }

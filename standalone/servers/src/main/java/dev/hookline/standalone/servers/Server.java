@@ -1,6 +1,6 @@
 package dev.hookline.standalone.servers;
 
-/** A running component, as a process or as a container. */
+/** A running server, such as Kafka or ClickHouse, in a process or in a container. */
 public interface Server {
 
   /** The name of the component, such as {@code clickhouse}. */
@@ -12,6 +12,6 @@ public interface Server {
   /** Pauses the component: connections stay open, but nothing responds. */
   void pause();
 
-  /** Continues a paused component. */
+  /** Resumes a paused component. */
   void resume();
 }

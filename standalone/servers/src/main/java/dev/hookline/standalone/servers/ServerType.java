@@ -10,7 +10,9 @@ public enum ServerType {
   CLICKHOUSE,
   FLINK;
 
-  /** The name that users see, and that names its files: {@code kafka}. */
+  /**
+   * Returns the lower-case name, such as {@code kafka}, which is used in messages and file names.
+   */
   public String label() {
     return name().toLowerCase(Locale.ROOT);
   }

@@ -1,6 +1,9 @@
 package dev.hookline.standalone.servers;
 
-/** A component did not start, stop or respond. The message names the component and its log. */
+/**
+ * Thrown if a component fails to start, stop or respond. The message names the component and its
+ * log file.
+ */
 public class StandaloneException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

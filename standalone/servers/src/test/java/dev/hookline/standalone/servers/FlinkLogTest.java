@@ -11,7 +11,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The log configurations of the local stack and of the images, with the messages of Flink 2.2. */
+/**
+ * Tests the log configurations of the local stack and of the images against messages of Flink 2.2.
+ */
 class FlinkLogTest {
   private static final List<String> ROUTINE =
       List.of(
@@ -51,7 +53,10 @@ class FlinkLogTest {
     assertThat(Files.readString(log)).contains(NOTABLE).doesNotContain(ROUTINE);
   }
 
-  /** Runs in a JVM of its own, because Log4j is configured once. */
+  /**
+   * Logs all sample messages. It runs in its own JVM, because Log4j is configured only once per
+   * JVM.
+   */
   static final class LogAll {
     private LogAll() {}
 

@@ -64,7 +64,7 @@ public final class ServiceCommand implements Callable<Integer> {
     }
     Path file = unitDirectory().resolve("hookline.service");
     DurableFile.write(file, unit().getBytes(UTF_8));
-    // systemd warns of a unit that not everybody can read.
+    // systemd warns about a unit file that is not world-readable.
     Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
     Terminal terminal = context.terminal(false);
     terminal.print("wrote " + file);
@@ -103,7 +103,10 @@ public final class ServiceCommand implements Callable<Integer> {
     return value.isEmpty() ? fallback : value;
   }
 
-  /** Quotes as in systemd.syntax(7). A percent sign would start a specifier. */
+  /**
+   * Quotes a value as systemd.syntax(7) describes, and escapes {@code %}, which would start a
+   * specifier.
+   */
   private static String quote(String value) {
     return '"'
         + value.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n").replace("%", "%%")

@@ -124,7 +124,10 @@ public final class UpCommand implements Callable<Integer> {
     return Files.exists(gatewayYaml) ? gatewayYaml : context.conf("demo.yaml");
   }
 
-  /** Fails if ClickHouse's files were deleted. The server itself would keep responding. */
+  /**
+   * Fails if ClickHouse's data files have been deleted, which a health check would miss because the
+   * server keeps responding.
+   */
   private void requireData(StackState running) {
     Path database = EmbeddedClickHouse.databaseFile(new DataDirectory(context.home()));
     if (running.phase() == Phase.READY && running.has("clickhouse") && !Files.exists(database)) {
@@ -169,7 +172,7 @@ public final class UpCommand implements Callable<Integer> {
   private int report(Terminal terminal, StackState state) {
     Installation installation = loadInstallation();
     if (!child) {
-      // The stack already accepts events, so a slow query delays none of them.
+      // The stack is already accepting events, so a slow table definition does not delay ingestion.
       installation.applyTables(terminal::log);
     }
     terminal.print("up");
@@ -213,7 +216,10 @@ public final class UpCommand implements Callable<Integer> {
     return problem.isEmpty() ? ExitCode.OK : ExitCode.CHECK_FAILED;
   }
 
-  /** Returns why the data needs a recovery, or why the job still does not run; may be empty. */
+  /**
+   * Returns why the data needs a recovery or why the job is not running, or an empty string if
+   * there is no such problem.
+   */
   private static String remainingProblem(StackState state, Installation installation) {
     // This comes first, because a recovery also restarts a failing job.
     Optional<Completeness> lostData =
@@ -239,7 +245,10 @@ public final class UpCommand implements Callable<Integer> {
     }
   }
 
-  /** Only a terminal gets the address with the password: other output may end in a log. */
+  /**
+   * Returns the console's URL for display. The password is included only if the output is a
+   * terminal, because other output may end up in a log.
+   */
   private String describeConsole(URI page) {
     DataDirectory stack = new DataDirectory(context.home());
     Path file = Password.CONSOLE.file(stack);

@@ -1,4 +1,7 @@
-/** The commands up, down and logs. */
+/**
+ * The commands that manage the local stack: {@code up}, {@code down}, {@code logs} and {@code
+ * service}.
+ */
 @NullMarked
 package dev.hookline.standalone.command;
 

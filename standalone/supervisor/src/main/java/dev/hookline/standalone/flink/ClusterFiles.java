@@ -21,8 +21,9 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * The directory that the processes of a cluster share. It has the layout of Flink's distribution,
- * with the job's jar in {@code usrlib} and the checkpoints in {@code state}.
+ * Prepares the directory that the processes of a Flink cluster share, and starts them from it. It
+ * is laid out like Flink's distribution, with the job's jar in {@code usrlib} and the checkpoints
+ * in {@code state}.
  */
 final class ClusterFiles {
   private static final String START = "start-jobmanager";
@@ -53,8 +54,8 @@ final class ClusterFiles {
   }
 
   /**
-   * Writes the directory. The job's jar is copied, so that a restarted process runs the same code
-   * as the others, even if the jar has been rebuilt.
+   * Writes the configuration and the job's jar into the directory. The job's jar is copied, so that
+   * a restarted process runs the same code as the others, even if the jar has been rebuilt.
    *
    * @param config the values of config.yaml
    */
@@ -87,7 +88,7 @@ final class ClusterFiles {
   }
 
   /**
-   * Starts the JobManager with the newest state of its job.
+   * Starts the JobManager from the job's newest checkpoint or savepoint.
    *
    * @param ha whether it is one of several JobManagers
    * @param memory the JVM's memory options
@@ -106,7 +107,7 @@ final class ClusterFiles {
     command.addAll(List.of("--", "--job-classname", job.main()));
     command.addAll(settings);
     command.addAll(options.apply(process));
-    // Without the dashes Flink would take a job's --config for the start of --configDir.
+    // Without "--", Flink would take the job's --config for an abbreviation of --configDir.
     command.add("--");
     command.addAll(job.args());
     return server.run(command, environment());
@@ -126,8 +127,8 @@ final class ClusterFiles {
   }
 
   /**
-   * Describes a process. All working directories have the same depth, because Flink refers to the
-   * job's jar by a relative path.
+   * Returns the launcher for one Flink process. All working directories are at the same depth,
+   * because Flink refers to the job's jar by a relative path.
    */
   private JavaServer server(String process) {
     return new JavaServer(process, lib, directory, home.resolve("processes").resolve(process));
@@ -135,7 +136,8 @@ final class ClusterFiles {
 
   private static List<String> jvm(List<String> memory) {
     List<String> jvm = new ArrayList<>(memory);
-    // By default each of the two actor systems wakes a thread every 10 ms, also without events.
+    // By default, each of Flink's two Pekko actor systems wakes a thread every 10 ms, even when
+    // idle.
     jvm.add("-Dpekko.scheduler.tick-duration=50ms");
     Template.read("flink/add-opens.txt").lines().forEach(jvm::add);
     return jvm;

@@ -21,9 +21,10 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
- * A JobManager in application mode and its TaskManagers, {@code tm-1}, {@code tm-2} and so on, each
- * a process on loopback. The state of the job outlives all of them: every start continues from the
- * newest checkpoint or savepoint, with the jar, arguments and environment that it is given.
+ * A Flink cluster in application mode whose JobManager and TaskManagers ({@code tm-1}, {@code tm-2}
+ * and so on) are local processes. The job's state outlives the processes, so every start resumes
+ * from the newest checkpoint or savepoint, with the jar, arguments and environment given to that
+ * start.
  */
 public final class FlinkCluster extends ProcessGroup {
   private final ClusterFiles files;
@@ -83,7 +84,7 @@ public final class FlinkCluster extends ProcessGroup {
     return rest;
   }
 
-  /** The first JobManager. With a standby it need not be the leader. */
+  /** Returns the first JobManager, which is not necessarily the leader if there is a standby. */
   public ManagedService jobManager() {
     return jobManagers.get(0);
   }
@@ -116,8 +117,8 @@ public final class FlinkCluster extends ProcessGroup {
   }
 
   /**
-   * Stops the job with a savepoint and, once it has stopped, ends the processes. The next start
-   * continues from the savepoint.
+   * Stops the job with a savepoint and, if that succeeds, stops the cluster's processes. The next
+   * start continues from the savepoint.
    *
    * @param timeout how long the savepoint may take
    */
@@ -186,7 +187,8 @@ public final class FlinkCluster extends ProcessGroup {
     }
 
     /**
-     * Sets how late a heartbeat may be; 4.5 s by default. A process that exits is detected sooner.
+     * Sets how long a heartbeat may be overdue before it times out; 4.5 s by default. A process
+     * that exits is detected sooner.
      */
     public Builder heartbeatTimeout(Duration timeout) {
       this.heartbeatTimeout = timeout;
@@ -206,10 +208,10 @@ public final class FlinkCluster extends ProcessGroup {
     }
 
     /**
-     * Adds a second JobManager, which needs another host than the first.
+     * Adds a standby JobManager, which must run on a different host than the first.
      *
-     * @param options returns the {@code -D} arguments of a process by its name, which must set its
-     *     address and Flink's high availability
+     * @param options maps a process's name to its {@code -D} arguments, which must set its address
+     *     and configure Flink's high availability
      */
     public Builder standby(Function<String, List<String>> options) {
       this.standby = true;

@@ -11,7 +11,8 @@ import java.util.jar.JarFile;
 import java.util.jar.Manifest;
 
 /**
- * The one job that a cluster runs (application mode: its main method runs in the JobManager).
+ * The job that a cluster runs in application mode, in which the job's main method runs in the
+ * JobManager.
  *
  * @param jars the job's jar, and its dependencies that Flink does not provide
  * @param main the class that defines the job
@@ -37,7 +38,7 @@ public record FlinkJob(
   /**
    * Returns the job in a jar, with parallelism 2 and no arguments.
    *
-   * @param jar whose manifest names a Main-Class
+   * @param jar a jar whose manifest names a Main-Class
    * @throws StandaloneException if there is no such jar, or it names no main class
    */
   public static FlinkJob of(Path jar) {

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A TaskManager whose resource id stays the same across restarts. */
 final class TaskManager extends ProcessService {
-  /** The heap of the tasks. Flink itself gets 64 MiB more. */
+  /** The task heap in MiB. The JVM gets another 64 MiB for Flink's framework heap. */
   static final int TASK_HEAP_MIB = 256;
 
   private static final int HEAP_MIB = TASK_HEAP_MIB + 64;
@@ -23,9 +23,13 @@ final class TaskManager extends ProcessService {
   private volatile @Nullable Integer previousDataPort;
 
   /**
+   * Creates a TaskManager without starting it.
+   *
    * @param id the resource id
-   * @param url the JobManager's address: a TaskManager has none for users
-   * @param jobManagerAlive a start waits for the registration only while the JobManager is alive
+   * @param url the JobManager's URL, which serves as the endpoint because a TaskManager has none
+   *     for clients
+   * @param jobManagerAlive whether a JobManager is running; if not, a start does not wait for the
+   *     registration
    */
   TaskManager(
       ClusterFiles files,
@@ -51,19 +55,21 @@ final class TaskManager extends ProcessService {
             "-Xmx" + HEAP_MIB + "m",
             "-XX:MaxDirectMemorySize=160m", // framework 64, task 64, network 32
             "-XX:MaxMetaspaceSize=128m",
-            // A thread's cached buffer has the size of the largest body it has ever read.
+            // Limit NIO's per-thread buffer cache, which would otherwise grow to the size of the
+            // largest body that the thread has read.
             "-Djdk.nio.maxCachedBufferSize=1048576"),
         List.of(
             "-Dtaskmanager.resource-id=" + id,
             "-Dio.tmp.dirs=" + temp,
             "-Dblob.storage.directory=" + temp,
-            // Not -Dlog.file: RocksDB would keep a log in its directory for every attempt of every
-            // task.
+            // With -Dlog.file instead, RocksDB would write a log into that directory for every
+            // attempt of every task.
             "-Dtaskmanager.log.path=" + log()));
   }
 
   /**
-   * Waits for the registration. The previous process may still be listed, with another data port.
+   * Waits until the TaskManager has registered with the JobManager. The previous process may still
+   * be listed under the same id, so the new one is recognized by its different data port.
    */
   @Override
   protected void awaitReady(ChildProcess started) {

@@ -14,12 +14,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Limits the files that the processes of a stack append their output to. A process keeps its file
- * open, so the file is copied and then truncated. A line written between the two steps is lost.
+ * Rotates the log files of a stack's processes by copying and then truncating them, because the
+ * processes keep their files open. A line that is written between the two steps is lost.
  */
 final class LogRotation implements AutoCloseable {
   /**
-   * Above the 20 MB at which Kafka and Flink rotate their own logs, so that these are left alone.
+   * The size at which a file is rotated. It is above the 20 MB at which Kafka and Flink rotate
+   * their own logs, so that those are never touched here.
    */
   static final long MAX_BYTES = 25L << 20;
 
@@ -29,7 +30,7 @@ final class LogRotation implements AutoCloseable {
 
   private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor();
 
-  /** Checks the directory periodically, until {@link #close}. */
+  /** Starts checking the directory's log files periodically, until {@link #close} is called. */
   LogRotation(Path directory) {
     Periodic.schedule(thread, INTERVAL, () -> rotateLargeFiles(directory));
   }

@@ -7,17 +7,16 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * A process, identified by its id and its start time (field 22 of {@code /proc/<pid>/stat}),
- * because ids are reused.
+ * Identifies a process by its id and its start time, because process ids are reused.
  *
- * @param pid the process id
- * @param startTicks clock ticks from the machine's start to the process's
+ * @param startTicks the process's start time in clock ticks since boot, from field 22 of {@code
+ *     /proc/<pid>/stat}
  */
 public record ProcessRef(long pid, long startTicks) {
   private static final int STATE_FIELD = 0;
   private static final int START_FIELD = 19;
 
-  /** The running process with this id; empty when there is none, or only a zombie. */
+  /** Returns the running process with this id, or empty if there is none or it is a zombie. */
   public static Optional<ProcessRef> of(long pid) {
     return readStat(pid)
         .filter(fields -> !fields[STATE_FIELD].equals("Z"))
@@ -50,7 +49,7 @@ public record ProcessRef(long pid, long startTicks) {
     return of(pid).filter(this::equals).isPresent();
   }
 
-  /** A handle for signals; empty when the process has ended. */
+  /** Returns a handle for sending signals, or empty if the process has exited. */
   Optional<ProcessHandle> handle() {
     return isAlive() ? ProcessHandle.of(pid) : Optional.empty();
   }

@@ -35,7 +35,10 @@ import java.util.function.UnaryOperator;
  * restart on the same directory keeps data, ports and passwords.
  */
 public final class ServerGroup implements AutoCloseable {
-  /** Starting is CPU-bound: on two cores a third parallel start gains nothing. */
+  /**
+   * The number of servers that start at once. Starting is CPU-bound, so on two cores a third would
+   * gain nothing.
+   */
   private static final int MAX_PARALLEL_STARTS = 2;
 
   private final Builder options;
@@ -58,7 +61,10 @@ public final class ServerGroup implements AutoCloseable {
     return builder(new DataDirectory(data), dist);
   }
 
-  /** Like {@link #builder(Path, Path)}, for servers on the directory's hosts. */
+  /**
+   * Like {@link #builder(Path, Path)}, but runs each server on the host that the {@link
+   * DataDirectory} assigns to it.
+   */
   public static Builder builder(DataDirectory directory, Path dist) {
     return new Builder(directory, dist);
   }
@@ -123,9 +129,9 @@ public final class ServerGroup implements AutoCloseable {
   }
 
   /**
-   * Stops all components, the last started first, and loses no exception.
+   * Stops all components in reverse order, even if one of them fails to stop.
    *
-   * @throws StandaloneException the first failure, with the others suppressed in it
+   * @throws StandaloneException for the first failure, with later failures added as suppressed
    */
   @Override
   public synchronized void close() {
@@ -232,7 +238,7 @@ public final class ServerGroup implements AutoCloseable {
       return this;
     }
 
-    /** The port of a component (for Flink: of its REST interface); 0 means any free one. */
+    /** Sets the port of a component, which for Flink is the REST port; 0 chooses a free port. */
     public Builder port(ServerType type, int port) {
       ports.put(type, port);
       return this;

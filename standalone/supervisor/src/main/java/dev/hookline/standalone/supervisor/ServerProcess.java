@@ -17,15 +17,16 @@ import java.util.Map;
 public final class ServerProcess extends ProcessService {
 
   /**
-   * The servers, each with its main class, its initial and maximum heap, and the path that reports
-   * its start.
+   * Hookline's server programs, each with its main class, its initial and maximum heap size, and
+   * the path of its health check.
    */
   public enum Program {
-    // From a small heap, garbage collection takes a third of the CPU under load.
+    // With a small initial heap, garbage collection takes a third of the CPU under load.
     GATEWAY("dev.hookline.gateway.GatewayMain", "384m", "512m", "/readyz"),
     CONSOLE("dev.hookline.console.ConsoleMain", "64m", "256m", "/readyz"),
-    // It holds a repository's whole history: 100,000 pull requests fill 1 GB.
-    // Not /readyz: a failing task, such as one with an expired token, must not fail the start.
+    // The worker loads a repository's whole history, and 100,000 pull requests take 1 GB. It is
+    // checked with /livez, because a failing task, such as one with an expired token, fails /readyz
+    // but must not fail the start.
     WORKER("dev.hookline.worker.WorkerMain", "64m", "2g", "/livez");
 
     private final String mainClass;
@@ -40,14 +41,17 @@ public final class ServerProcess extends ProcessService {
       this.healthPath = healthPath;
     }
 
-    /** Returns its name in lower case, which is also the name of its directory of jars. */
+    /**
+     * Returns the program's name in lower case, which is also the name of its directory of jars.
+     */
     public String label() {
       return name().toLowerCase(Locale.ROOT);
     }
 
     /**
-     * Returns its directory of jars. A checkout has a second one with the application, which is
-     * used if this process has the application too, because this process migrates the database.
+     * Returns the directory with the program's jars. A checkout has a second directory that
+     * includes the application. It is used only if this process has the application on its class
+     * path too, because this process migrates the database.
      */
     public Path lib(Path dist) {
       Path withApplication = dist.resolve("lib/application").resolve(label());
@@ -58,7 +62,7 @@ public final class ServerProcess extends ProcessService {
   }
 
   /**
-   * The options of one process.
+   * The options for launching one server process.
    *
    * @param lib the directory with its jars
    * @param environment the variables that the configuration file refers to

@@ -19,10 +19,11 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The directory of a local stack: the data of each component, {@code logs/}, {@code passwords/},
- * {@code state.json} and {@code installation.yaml}.
+ * Gives the supervisor and the commands access to a local stack's data directory, which contains
+ * each component's data, {@code logs/}, {@code passwords/}, {@code state.json} and {@code
+ * installation.yaml}.
  *
- * @param directory absolute
+ * @param directory an absolute path
  */
 public record StackDirectory(Path directory) {
   private static final ObjectMapper JSON =
@@ -38,7 +39,10 @@ public record StackDirectory(Path directory) {
     return logs().resolve("supervisor.log");
   }
 
-  /** The file by which the commands find the stack; may not exist yet. */
+  /**
+   * Returns the installation file, from which the commands learn the stack's addresses. It may not
+   * exist yet.
+   */
   public Path installationFile() {
     return directory.resolve("installation.yaml");
   }
@@ -71,7 +75,7 @@ public record StackDirectory(Path directory) {
       return DirectoryLock.take(directory.resolve(subdirectory));
     } catch (StandaloneException e) {
       if (e.getCause() != null) {
-        throw e; // such as a full disk
+        throw e; // an I/O error, such as a full disk
       }
       throw HooklineException.error(error.formatted(directory), e);
     }
@@ -110,8 +114,9 @@ public record StackDirectory(Path directory) {
   }
 
   /**
-   * The user's tables belong in the data directory: an archive may be read-only, and an upgrade
-   * replaces it.
+   * Copies the table definitions that an archive ships into the data directory, unless that already
+   * has a {@code conf} directory. Users edit them there, because the archive may be read-only and
+   * is replaced by an upgrade.
    */
   void copyTablesOfArchive(Path archive) {
     Path shipped = archive.resolve("conf/tables");

@@ -6,15 +6,16 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * What a supervisor reports about its stack to other commands.
+ * The content of {@code state.json}, through which a supervisor reports the state of its stack to
+ * other commands.
  *
- * @param phase how far the stack is
- * @param message the current step, why the start failed, or why the job of a ready stack did not
- *     run; may be empty
- * @param supervisor the process that owns the stack; when it ends, the kernel kills all others
- * @param dist the distribution that it runs from
+ * @param message the current step, the reason why the start failed, or the reason why a ready
+ *     stack's job is not running; may be empty
+ * @param supervisor the process that owns the stack; when it exits, the kernel kills all other
+ *     processes
+ * @param dist the directory of the distribution that the stack runs from
  * @param gatewayConfig the gateway's configuration file
- * @param processes in the order of their start; empty when the stack is down
+ * @param processes the stack's processes in start order; empty when the stack is down
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record StackState(
@@ -40,7 +41,7 @@ public record StackState(
     processes = List.copyOf(processes);
   }
 
-  /** Whether the supervisor runs. */
+  /** Returns whether the supervisor is still running. */
   public boolean supervised() {
     return supervisor.isAlive();
   }

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** Stops a stack from outside, by ending its supervisor. */
+/** Stops a running stack from another process by terminating its supervisor. */
 public final class StackStopper {
   private static final Duration TERM_TIMEOUT = Duration.ofMinutes(3);
   private static final Duration KILL_TIMEOUT = Duration.ofSeconds(20);
@@ -17,10 +17,10 @@ public final class StackStopper {
   private StackStopper() {}
 
   /**
-   * Stops the stack of a home; does nothing when none is up.
+   * Stops the stack in a data directory, and does nothing if none is running.
    *
    * @param step receives a description of each step
-   * @return the names of the processes that ran
+   * @return the names of the stopped processes
    * @throws HooklineException when the supervisor cannot be ended
    */
   public static List<String> stop(StackDirectory home, Consumer<String> step) {

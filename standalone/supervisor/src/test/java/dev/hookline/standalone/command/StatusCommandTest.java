@@ -32,8 +32,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A real gateway with 20 organisations and a worker without PostgreSQL. Kafka and ClickHouse are
- * down.
+ * Tests {@code status} with a real gateway that has 20 organisations, and a worker without
+ * PostgreSQL. Kafka and ClickHouse are down.
  */
 @Tag("bulk")
 class StatusCommandTest {

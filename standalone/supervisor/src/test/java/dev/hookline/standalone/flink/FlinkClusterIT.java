@@ -24,7 +24,8 @@ class FlinkClusterIT {
   private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
   /**
-   * Nothing is frozen here: a process that is silent for longer than usual is on a busy machine.
+   * A long timeout, because these tests pause no process, so a late heartbeat only means that the
+   * machine is busy.
    */
   private static final Duration HEARTBEAT_TIMEOUT = Duration.ofMinutes(2);
 
@@ -88,14 +89,20 @@ class FlinkClusterIT {
     assertThat(directory.log("flink-tm-2")).isNotEmptyFile();
   }
 
-  /** As a build may do while the cluster runs. No job can be loaded from what it leaves. */
+  /**
+   * Overwrites the job's jar with garbage, as a build might while the cluster runs, and returns its
+   * original content.
+   */
   private byte[] corruptOriginalJar() throws IOException {
     byte[] jar = Files.readAllBytes(job.jars().get(0));
     Files.writeString(job.jars().get(0), "no jar any more");
     return jar;
   }
 
-  /** So that it has loaded nothing of the job yet when it has to take over. */
+  /**
+   * Restarts the standby TaskManager, so that it has loaded none of the job's classes when it has
+   * to take over.
+   */
   private static void restartStandby(FlinkCluster flink, String working) {
     for (ManagedService taskManager : flink.taskManagers()) {
       if (!taskManager.name().equals("flink-" + working)) {
@@ -106,7 +113,8 @@ class FlinkClusterIT {
   }
 
   /**
-   * Also over a kill of the JobManager that began with the savepoint: it must not go back to it.
+   * Checks that the job resumes from the savepoint of its stop, and that after a later kill of the
+   * JobManager it resumes from a newer checkpoint instead of that savepoint.
    */
   private void resumesFromTheSavepointThatItWasStoppedWith(FlinkCluster running) throws Exception {
     awaitCheckpointAfter(running, 0);
@@ -120,7 +128,7 @@ class FlinkClusterIT {
       awaitCheckpointAfter(flink, 0);
       long atKill = lastNumber();
 
-      corruptOriginalJar(); // its main is the job's, and it has to find it in the copy
+      corruptOriginalJar(); // the JobManager must load the job's main class from the copy
       flink.jobManager().kill();
       flink.jobManager().restart();
 
@@ -150,7 +158,7 @@ class FlinkClusterIT {
     reply(() -> flink.rest().latestCheckpoint().filter(latest -> latest.id() > number));
   }
 
-  /** The one that runs every task. */
+  /** Returns the id of the TaskManager that runs all tasks. */
   private static FlinkResult<String> workingTaskManager(FlinkCluster flink) {
     return flink.rest().runningJob().value().isPresent()
         ? flink.rest().workingTaskManager()

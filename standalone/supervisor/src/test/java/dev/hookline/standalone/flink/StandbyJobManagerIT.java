@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Two JobManagers with ZooKeeper, as docs/install/servers.md sets them up. */
+/** Tests two JobManagers with ZooKeeper, set up as docs/install/servers.md describes. */
 class StandbyJobManagerIT {
   private static final Path ROOT = Checkout.root();
   private static final Path DIST = Checkout.dist();
@@ -79,7 +79,8 @@ class StandbyJobManagerIT {
     ChildProcess leader = jobManager(first, 1, "--config", "written");
     long checkpoint = checkpointAfter(0);
 
-    // The standby answers for the leader. Its own job fails in the main method.
+    // The standby forwards REST requests to the leader. Its own arguments make the job's main
+    // method fail.
     ChildProcess standby = jobManager(second, 1, "--invalid");
     reply(new FlinkClient(second)::runningJob);
     checkpoint = checkpointAfter(checkpoint);

@@ -17,7 +17,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The script that chooses the state, with a Java that only notes its call. */
+/**
+ * Tests how the start-jobmanager script chooses the state to restore, using a fake {@code java}
+ * that only records its arguments.
+ */
 @Tag("bulk")
 class StartJobManagerTest {
   private static final Path SCRIPT =
@@ -79,13 +82,16 @@ class StartJobManagerTest {
     return new Run(process.exitValue(), Files.readString(output));
   }
 
-  /** Starts, and returns what Java was called with. */
+  /** Runs the script, and returns the arguments with which it called {@code java}. */
   private String start() throws IOException, InterruptedException {
     assertThat(run()).isEqualTo(new Run(0, ""));
     return Files.readString(call);
   }
 
-  /** Starts a JobManager that completes a checkpoint and ends when that has been noticed. */
+  /**
+   * Runs the script with a fake JobManager that completes a checkpoint, and exits once the script
+   * has noticed it.
+   */
   private void startAndComplete(int number) throws IOException, InterruptedException {
     java(
         """
@@ -105,7 +111,10 @@ class StartJobManagerTest {
     return state.resolve("checkpoints").resolve(start).resolve(JOB).resolve(name);
   }
 
-  /** As Flink writes it: magic, version and the number of the checkpoint. */
+  /**
+   * Writes a {@code _metadata} file that starts like Flink's, with the magic number, the version
+   * and the checkpoint id.
+   */
   private static Path complete(Path place, long number, String kind) throws IOException {
     byte[] text = kind.getBytes(StandardCharsets.US_ASCII);
     byte[] metadata =
@@ -178,7 +187,10 @@ class StartJobManagerTest {
     assertThat(start()).contains(from(checkpoint("000002", "chk-10")));
   }
 
-  /** As after a stop with a savepoint into another directory, which deletes the checkpoints. */
+  /**
+   * This happens after a stop with a savepoint in another directory, because the stop deletes the
+   * checkpoints.
+   */
   @Test
   void aJobManagerThatWouldForgetTheStateDoesNotStart() throws Exception {
     start();
@@ -200,7 +212,7 @@ class StartJobManagerTest {
     assertThat(run().exitCode()).isEqualTo(REFUSED);
   }
 
-  /** Its number must not lead to a savepoint of the former state. */
+  /** If the start reused a number, it could later restore a savepoint of the discarded state. */
   @Test
   void aStartWithoutStateHasANumberOfItsOwn() throws Exception {
     complete(state.resolve("savepoints/000007/savepoint-1"), 10, STOPPED);

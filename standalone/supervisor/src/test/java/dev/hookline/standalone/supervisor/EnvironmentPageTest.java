@@ -16,7 +16,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Holds the page's table of environment variables against the sources that read them. */
+/**
+ * Checks that the documented table of environment variables matches the variables that the sources
+ * read.
+ */
 class EnvironmentPageTest {
 
   private static final Path ROOT = Checkout.root();

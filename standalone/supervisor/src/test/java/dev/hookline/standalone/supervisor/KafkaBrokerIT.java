@@ -125,7 +125,7 @@ class KafkaBrokerIT {
     }
   }
 
-  /** Waits longer for a slow broker than by default. */
+  /** Returns an admin client with long timeouts, to allow for a slow machine. */
   private static Admin admin(String bootstrapServers) {
     int limit = (int) TIMEOUT.toMillis();
     return Admin.create(

@@ -23,7 +23,7 @@ import org.apache.kafka.common.resource.Resource;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 
-/** The rights on Kafka that docs/install/servers.md lists for each component. */
+/** Parses the Kafka ACLs that docs/install/servers.md lists for each component. */
 final class KafkaRights {
 
   private static final String HEAD = "| who | operations |\n| --- | --- |\n";
@@ -36,9 +36,8 @@ final class KafkaRights {
   private KafkaRights() {}
 
   /**
-   * One user for each row, named after the row's first word.
-   *
-   * @return by user
+   * Returns the ACLs by user. Each row of the table defines one user, named after the row's first
+   * word.
    */
   static Map<String, List<AclBinding>> fromDocs() throws IOException {
     String page = Files.readString(Checkout.root().resolve("docs/install/servers.md"));

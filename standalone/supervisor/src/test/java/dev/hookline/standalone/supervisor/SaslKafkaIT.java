@@ -42,7 +42,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The clients on a broker with passwords, where each user has only the rights that
+ * Tests Hookline's Kafka clients against a broker with SASL, where each user has only the ACLs that
  * docs/install/servers.md lists.
  */
 class SaslKafkaIT {

@@ -31,8 +31,8 @@ class ServerGroupIT {
   private final List<String> lines = Collections.synchronizedList(new ArrayList<>());
 
   /**
-   * A JVM of its own starts Kafka and Redis and is killed with SIGKILL: both vanish with it. Then a
-   * stack starts on what they left, on the same ports, and stops in reverse order.
+   * A separate JVM starts Kafka and Redis and is then killed with SIGKILL, which must end both
+   * servers. A new group then starts on their data and the same ports, and stops in reverse order.
    */
   @Test
   void nothingOutlivesAStarterThatIsKilledAndTheNextOneStartsOnItsData() throws Exception {

@@ -5,7 +5,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 
-/** A process of its own that starts a stack and is killed by the test. Usage: DATA DIST. */
+/**
+ * A separate process that starts Kafka and Redis and then waits to be killed by the test. Usage:
+ * DATA DIST.
+ */
 final class StackStarter {
   private StackStarter() {}
 

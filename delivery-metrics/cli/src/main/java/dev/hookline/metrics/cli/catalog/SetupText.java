@@ -11,12 +11,12 @@ import dev.hookline.reports.setup.Setup;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Writes the page Setup for a terminal. */
+/** Renders the content of the Setup page as text for a terminal. */
 public final class SetupText {
 
   private SetupText() {}
 
-  /** Prints the lines about numbers, events and further sources. */
+  /** Prints which metrics have data, which events have arrived, and how to connect more sources. */
   public static void print(Setup setup, Terminal terminal) {
     if (setup.sources().isEmpty()) {
       terminal.printLine("No event has arrived yet.");
@@ -48,7 +48,11 @@ public final class SetupText {
     }
   }
 
-  /** Returns the lines about the words. The YAML has its own indentation, so it can be copied. */
+  /**
+   * Returns the lines that explain how Hookline interprets the organisation's environments,
+   * workflows and other names. The suggested YAML is not indented further, so that it can be
+   * copied.
+   */
   public static List<String> of(Assumptions assumptions, String org) {
     List<String> lines = new ArrayList<>(List.of("What your words mean · " + assumptions.filter()));
     for (CorrectionCheck.Problem problem : assumptions.unappliedCorrections()) {

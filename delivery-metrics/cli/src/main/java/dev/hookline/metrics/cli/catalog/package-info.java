@@ -1,4 +1,4 @@
-/** The catalog: an organisation's deployments, incidents, services, people and teams. */
+/** The parts of {@code hookline catalog} that check, store and print an organisation's catalog. */
 @NullMarked
 package dev.hookline.metrics.cli.catalog;
 

@@ -17,7 +17,10 @@ import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code hookline connect gitea}, with a token for the commits that a push leaves out. */
+/**
+ * The {@code hookline connect gitea} command, extended by an API token with which the worker
+ * fetches the commits that push webhooks omit.
+ */
 @Command(name = "gitea")
 final class ConnectGiteaWithFetch extends ConnectSecretCommand.Gitea {
   private static final String TOKEN_VARIABLE = "HOOKLINE_GITEA_TOKEN";
@@ -36,7 +39,9 @@ final class ConnectGiteaWithFetch extends ConnectSecretCommand.Gitea {
   }
 
   /**
-   * A second run keeps the stored server and token. The stored token never goes to another server.
+   * Verifies the server and the token, and returns them as the connection's {@code api} section.
+   * Stored values are reused if none are given, but a stored token is never sent to a different
+   * server.
    */
   @Override
   protected ObjectNode sections(ConnectSession connection) {

@@ -1,4 +1,4 @@
-/** Extends {@code hookline connect} by the import of history. */
+/** Extends {@code hookline connect} with the import of history. */
 @NullMarked
 package dev.hookline.metrics.cli.connect;
 

@@ -49,14 +49,16 @@ record Case(String name, String org, JsonNode json) {
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss 'UTC'").withZone(ZoneOffset.UTC);
 
-  /** The ASCII form of a body can hold unpaired surrogates. */
+  /** Writes a body as ASCII with escapes, so that it can contain unpaired surrogates. */
   private static final ObjectWriter ASCII = JSON.writer().with(JsonWriteFeature.ESCAPE_NON_ASCII);
 
   static Case read(Path file, String org) throws IOException {
     return new Case(file.getFileName().toString(), org, JSON.readTree(file.toFile()));
   }
 
-  /** Identifies and normalizes the deliveries, which are received in their order. */
+  /**
+   * Returns the normalized events of the deliveries, as if they were received in the listed order.
+   */
   List<NormalizedEvent> events() throws IOException {
     List<NormalizedEvent> events = new ArrayList<>();
     for (JsonNode delivery : json.path("deliveries")) {
@@ -79,7 +81,7 @@ record Case(String name, String org, JsonNode json) {
         .path("headers")
         .properties()
         .forEach(h -> headers.put(h.getKey(), h.getValue().asText()));
-    // For the API, a case names the path, such as deployments.
+    // For the API, a case gives the URL path, such as "deployments", in place of the event type.
     String urlEventType =
         provider.name().equals("api") ? delivery.path("event").asText().replaceFirst("s$", "") : "";
     Identification result =

@@ -83,7 +83,7 @@ class CasesIT {
     }
   }
 
-  /** Makes 1, 1.0, "1" and true equal. */
+  /** Normalizes a value for comparison, so that 1, 1.0, "1" and true are equal. */
   private static String comparable(JsonNode value) {
     if (value.isArray()) {
       return value.valueStream().map(CasesIT::comparable).toList().toString();

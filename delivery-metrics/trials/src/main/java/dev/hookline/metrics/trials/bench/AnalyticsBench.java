@@ -27,7 +27,10 @@ import java.util.function.BooleanSupplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Measures the facts and the pages in a whole stack, on the history of a large organisation. */
+/**
+ * Benchmarks the computation of facts and the web pages on a full stack, with the generated history
+ * of a large organisation.
+ */
 @Command(
     name = "analytics",
     description = {
@@ -43,13 +46,13 @@ public final class AnalyticsBench extends Benchmark {
 
   private static final String BUSY_ORG = "busy";
 
-  /** A quarter of the default history. */
+  /** The size of the second organisation's import, which is a quarter of the default history. */
   private static final int IMPORTED_COPIES = 10;
 
   private static final int NEW_REPOSITORIES = 2_000;
   private static final int NEW_REPOSITORIES_PER_INSERT = 100;
 
-  /** The size of an average repository of the default history. */
+  /** The number of pull requests in an average repository of the default history. */
   private static final int SMALL_PULL_REQUESTS = 750;
 
   private static final Duration CHECKPOINT_INTERVAL = Duration.ofSeconds(1);
@@ -79,7 +82,10 @@ public final class AnalyticsBench extends Benchmark {
       description = "The number of pull requests in the monorepo.")
   private long monorepoSize = 100_000;
 
-  /** Two repositories, so that two accounts with one login are active. */
+  /**
+   * The repositories that the probe deploys. There are two, so that two accounts with the same
+   * login are active.
+   */
   private final List<TrunkRepository> smallRepositories =
       List.of(new TrunkRepository("small", 1, 1), new TrunkRepository("little", 3, 1));
 
@@ -112,7 +118,8 @@ public final class AnalyticsBench extends Benchmark {
       progress("deploying");
       probe.measure(1); // warms up the gateway and the job
       reportDelays("a deployment", probe.measure(DEPLOYMENTS), 3);
-      // After the deployments, so that the facts have new parts, as they have on a working day.
+      // Read after the deployments, so that the fact tables have unmerged parts, as on a working
+      // day.
       progress("reading the pages and the search");
       measureFindings(stack.clickHouse().pid());
       new PageTimer(installation.console().orElseThrow(), report).measure();
@@ -137,7 +144,7 @@ public final class AnalyticsBench extends Benchmark {
       for (TrunkRepository repository : smallRepositories) {
         repository.shipUpTo(SMALL_PULL_REQUESTS, SMALL_PULL_REQUESTS, objects);
       }
-      // The catalog names the monorepo.
+      // Create the monorepo now, because the catalog refers to it.
       monorepo.shipUpTo(1, monorepoSize, objects);
     }
     writer.execute(INSERT_CATALOG.bind("org", ORG).bind("document", monorepo.catalog()));
@@ -145,7 +152,7 @@ public final class AnalyticsBench extends Benchmark {
     report.add("events", (double) countRows(writer, "normalized_events"));
   }
 
-  /** Kills the paused worker. The time includes the worker's restart. */
+  /** Kills the paused worker, and measures how long it takes to restart and compute all facts. */
   private void measureAllFacts() {
     progress("computing all facts");
     long loadedMicros = clickHouseMicros();
@@ -161,7 +168,9 @@ public final class AnalyticsBench extends Benchmark {
     }
   }
 
-  /** Computes the findings at the end of the history, in a JVM that has not done so before. */
+  /**
+   * Measures the CPU time of computing the findings at the end of the history, without JIT warm-up.
+   */
   private void measureFindings(long clickHousePid) {
     worker.pause();
     writer.execute(Sql.of("TRUNCATE TABLE findings"));
@@ -169,7 +178,8 @@ public final class AnalyticsBench extends Benchmark {
     long startNanos = CpuTimes.nanos(ownPid) + CpuTimes.nanos(clickHousePid);
     new FindingStore(writer).update(ORG, GeneratedHistory.END);
     long nanos = CpuTimes.nanos(ownPid) + CpuTimes.nanos(clickHousePid) - startNanos;
-    // Otherwise the worker replaces them by the findings of today, whose weeks have no events.
+    // Date the findings now. Otherwise the worker would replace them with today's findings, whose
+    // weeks have no events.
     writer.execute(
         Sql.of("INSERT INTO findings SELECT * REPLACE (now64(3) AS computed_at) FROM findings"));
     worker.resume();
@@ -194,7 +204,8 @@ public final class AnalyticsBench extends Benchmark {
   }
 
   /**
-   * Lets the worker find the whole monorepo at once, and deploys the small repositories meanwhile.
+   * Measures how long the worker takes to compute the whole monorepo at once, and how much that
+   * delays the deployments of the small repositories.
    */
   private void measureMonorepo(DeploymentProbe probe, GcLog gcLog)
       throws IOException, InterruptedException {
@@ -224,7 +235,10 @@ public final class AnalyticsBench extends Benchmark {
         (double) monorepoSize);
   }
 
-  /** Deploys in the quiet organisation until the busy one has the facts of its load. */
+  /**
+   * Runs a load in the busy organisation, and measures the deployment latency of the quiet
+   * organisation until the facts of that load are computed.
+   */
   private void measureBeside(String name, Runnable load, DeploymentProbe probe)
       throws InterruptedException {
     progress("deploying beside the other organisation's " + name);
@@ -261,7 +275,7 @@ public final class AnalyticsBench extends Benchmark {
     return seconds;
   }
 
-  /** Reports the times from the 2xx of deployments until v_changes showed them. */
+  /** Reports the latencies from the gateway's 2xx for a deployment until v_changes showed it. */
   private void reportDelays(String name, List<Double> seconds, int goalSeconds) {
     report.atMost(name + " shows, median, s", percentile(seconds, 50), goalSeconds);
     report.add(name + " shows, slowest, s", Collections.max(seconds));

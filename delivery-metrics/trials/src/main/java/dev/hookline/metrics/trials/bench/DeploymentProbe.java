@@ -13,7 +13,10 @@ import java.util.List;
 import java.util.Random;
 import java.util.function.BooleanSupplier;
 
-/** Merges and deploys pull requests through the gateway, and waits for them in v_changes. */
+/**
+ * Measures end-to-end latency by merging and deploying pull requests through the gateway, and
+ * waiting until v_changes shows them as deployed.
+ */
 final class DeploymentProbe {
 
   private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
@@ -41,13 +44,13 @@ final class DeploymentProbe {
     this.analyst = analyst;
   }
 
-  /** Returns the seconds that each of {@code count} deployments took to show. */
+  /** Deploys {@code count} times, and returns the latency of each deployment in seconds. */
   List<Double> measure(int count) throws InterruptedException {
     int total = deployments + count;
     return measureUntil(() -> deployments == total);
   }
 
-  /** Deploys at least once. Returns the seconds that each deployment took to show. */
+  /** Deploys until {@code isDone}, but at least once, and returns the latencies in seconds. */
   List<Double> measureUntil(BooleanSupplier isDone) throws InterruptedException {
     List<Double> seconds = new ArrayList<>();
     do {

@@ -19,29 +19,35 @@ import java.util.Set;
 import java.util.StringJoiner;
 
 /**
- * Loads two years of an organisation. The simulator plays 12 people and 5 repositories, the seed.
- * ClickHouse then stores copies of the seed, each with ids and names of its own.
+ * Generates and stores two years of an organisation's history. The simulator produces a seed with
+ * 12 people and 5 repositories, which ClickHouse then copies with new ids and names.
  */
 final class GeneratedHistory {
 
   static final String ORG = WebhookSender.ORG;
   static final Duration SPAN = Duration.ofDays(730);
 
-  /** A fixed end gives the same events in each run. */
+  /** The end of the history. It is fixed, so that each run generates the same events. */
   static final Instant END = Instant.parse("2026-03-01T00:00:00Z");
 
   private static final int MIN_COPIES = 40;
 
-  /** More events make more copies, so the simulator's time and heap do not grow. */
+  /**
+   * Maximum size of the seed. A larger history gets more copies instead, so that the simulator's
+   * time and heap stay bounded.
+   */
   private static final long MAX_SEED_EVENTS = 262_500;
 
-  /** Keeps each statement within the client's timeout, for any number of copies. */
+  /** The number of copies per INSERT, which keeps each statement within the client's timeout. */
   private static final int COPIES_PER_STATEMENT = 5;
 
   private static final int SEED_PEOPLE = 12;
   private static final int SEED_REPOSITORIES = 5;
 
-  /** With 6 jobs in a build, 10 million events have about 150,000 pull requests. */
+  /**
+   * The number of CI jobs per build. With 6, ten million events contain about 150,000 pull
+   * requests.
+   */
   private static final int JOBS_PER_BUILD = 6;
 
   private static final String SEED_PREFIX = "seed_";
@@ -82,7 +88,10 @@ final class GeneratedHistory {
     tables.forEach(table -> copy(table, ORG, copies));
   }
 
-  /** Stores the objects of another organisation at once. It needs the seed of {@link #load}. */
+  /**
+   * Stores copies of the seed's objects for another organisation. {@link #load} must have run
+   * first.
+   */
   void importObjects(String org, int copies) {
     ObjectTypes.all().forEach(type -> copy(type.table(), org, copies));
   }

@@ -20,7 +20,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/** Measures whole pages. It sends the console the requests of app.js, in the same order. */
+/** Measures the load time of whole pages, by sending the console the same requests as app.js. */
 final class PageTimer {
   private static final int GOAL_MILLIS = 1_000;
   private static final int BROWSER_CONNECTIONS = 6;

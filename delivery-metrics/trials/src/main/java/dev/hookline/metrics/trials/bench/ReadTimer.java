@@ -125,7 +125,7 @@ final class ReadTimer {
     report.atMost(name + ", median ms", medianMillis(query), goalMillis);
   }
 
-  /** Runs a query several times. */
+  /** Runs a query several times, and returns the median duration in milliseconds. */
   static double medianMillis(Runnable query) {
     List<Double> seconds = new ArrayList<>();
     while (seconds.size() < RUNS) {

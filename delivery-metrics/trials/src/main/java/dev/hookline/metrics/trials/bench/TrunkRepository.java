@@ -13,7 +13,10 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** A repository in which each pull request changes one service, is reviewed, and is deployed. */
+/**
+ * A simulated repository in which each pull request changes one service, and is then reviewed,
+ * merged and deployed.
+ */
 final class TrunkRepository {
 
   private final List<Webhook> webhooks = new ArrayList<>();
@@ -24,8 +27,9 @@ final class TrunkRepository {
   private long pullRequests;
 
   /**
-   * Creates a repository. Repositories with different small {@code number}s share no id. So each
-   * has its own deploying bot, and all these accounts have the login {@code github-actions[bot]}.
+   * Creates a repository. Repositories with different small values of {@code number} share no ids,
+   * so each has its own deploying bot, although all these bots have the login {@code
+   * github-actions[bot]}.
    */
   TrunkRepository(String name, int number, int services) {
     SimulatedOrganisation organisation =
@@ -54,7 +58,10 @@ final class TrunkRepository {
         .collect(Collectors.joining(", ", "{\"services\": {", "}}"));
   }
 
-  /** Merges and deploys pull requests up to a number. The {@code total} spans two years evenly. */
+  /**
+   * Merges and deploys pull requests until there are {@code number} of them. They are spaced so
+   * that {@code total} pull requests would span the two years evenly.
+   */
   void shipUpTo(long number, long total, ObjectInserter objects) {
     Duration interval = GeneratedHistory.SPAN.dividedBy(total);
     while (pullRequests < number) {
@@ -77,7 +84,9 @@ final class TrunkRepository {
     return drain();
   }
 
-  /** Returns the webhooks that deploy the last pull request. The last one reports the success. */
+  /**
+   * Returns the webhooks that deploy the latest pull request. The last webhook reports the success.
+   */
   List<Webhook> deploy(Instant at) {
     String environment = services == 1 ? "production" : "prod-" + pullRequests % services;
     repository.deploy(at, environment, repository.head()).status(at, "success");

@@ -1,4 +1,4 @@
-/** Facts and panels on the history of a large organisation. */
+/** Benchmarks the facts and the panels on the history of a large organisation. */
 @NullMarked
 package dev.hookline.metrics.trials.bench;
 

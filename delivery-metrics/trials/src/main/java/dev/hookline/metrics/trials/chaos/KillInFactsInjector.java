@@ -27,7 +27,7 @@ final class KillInFactsInjector implements FaultInjector.OneShot {
 
   @Override
   public String inject() throws FaultHadNoEffectException, InterruptedException {
-    // A query may also have the table in its URL, as a bound value.
+    // Match the INSERT too, because a SELECT may have the table's name in its URL as a parameter.
     hold = stack.proxy(ChaosStack.WORKER_PROXY).hold("INSERT+INTO+" + TABLE);
     Await.until("an insert into " + TABLE, () -> hold.waitingCount(Duration.ofSeconds(15)) > 0);
     long pid = KillInjector.kill(stack.worker());

@@ -17,7 +17,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** Kills the worker while it writes facts, and checks that the facts equal a fresh computation. */
+/**
+ * The chaos plugin of the delivery metrics. It adds a fault that kills the worker while it writes
+ * facts, and a check that the stored facts equal a fresh computation.
+ */
 public final class MetricsChaos implements ChaosPlugin {
 
   private static final String NAME = "FactsAgree";

@@ -66,7 +66,10 @@ class LargeAuditExperiment {
   private static final Path INSTALLATION = DIRECTORY.resolve("installation.yaml");
   private static final Instant START = Instant.parse("2026-01-05T00:00:00Z");
 
-  /** The repository's number replaces each {@code @}. */
+  /**
+   * The template of an event's body, in which each {@code @} is replaced by the repository's
+   * number.
+   */
   private static final String BODY =
       """
       {"action":"started","repository":{"id":@,"name":"r@","full_name":"acme/r@"},"sender":{"id":@,"login":"u@","type":"User"}}""";
@@ -118,7 +121,7 @@ class LargeAuditExperiment {
     }
   }
 
-  /** The recovery comes first, because it computes the objects. */
+  /** Times the recovery and then the audit, which needs the objects that the recovery computes. */
   private void measure() throws IOException {
     String heap = System.getProperty("heap", "512m");
     run("recover", "recover", DIST, heap);
@@ -216,7 +219,10 @@ class LargeAuditExperiment {
     }
   }
 
-  /** Its job is cancelled until the recovery asks for a start. */
+  /**
+   * Starts a fake Flink REST API, which reports the job as cancelled until the recovery asks to
+   * start it.
+   */
   private HttpServer startFakeFlink() throws IOException {
     String response =
         """

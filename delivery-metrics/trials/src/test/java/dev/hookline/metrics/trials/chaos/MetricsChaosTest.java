@@ -8,7 +8,9 @@ import dev.hookline.chaos.run.FaultKinds;
 import dev.hookline.testsupport.docs.Checkout;
 import org.junit.jupiter.api.Test;
 
-/** {@link MetricsFaultsIT} injects the fault and runs the check. */
+/**
+ * Tests how the plugin is registered. {@link MetricsFaultsIT} injects the fault and runs the check.
+ */
 class MetricsChaosTest {
 
   @Test

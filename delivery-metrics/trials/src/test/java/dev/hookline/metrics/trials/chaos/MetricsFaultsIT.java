@@ -8,8 +8,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * Injects the faults that reach the worker, on a stack with the application, and checks the facts.
- * {@code FactStoreFaultsIT} has the same guarantee without a stack.
+ * Injects the faults that affect the worker into a stack with the application, and checks the
+ * facts. {@code FactStoreFaultsIT} tests the same guarantee without a stack.
  */
 @Thorough
 class MetricsFaultsIT {

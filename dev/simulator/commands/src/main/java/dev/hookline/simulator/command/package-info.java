@@ -1,4 +1,4 @@
-/** The commands demo and send. */
+/** The {@code demo} command, and the plugin that adds it to {@code hookline}. */
 @NullMarked
 package dev.hookline.simulator.command;
 

@@ -14,10 +14,10 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Kills the working TaskManager during a checkpoint. ClickHouse is paused, so the sink's flush and
- * the checkpoint cannot finish. When Flink's REST API reports the checkpoint, the TaskManager gets
- * a SIGKILL and ClickHouse resumes. The kill counts only if Flink then reports that this checkpoint
- * failed.
+ * Kills the active TaskManager while a checkpoint is in progress. It first pauses ClickHouse, so
+ * that the sink cannot flush and the checkpoint cannot complete. Once Flink's REST API lists the
+ * checkpoint, it sends SIGKILL to the TaskManager and resumes ClickHouse. The kill counts as
+ * successful only if Flink then reports that checkpoint as failed.
  */
 public final class CheckpointKill {
 
@@ -37,8 +37,8 @@ public final class CheckpointKill {
   }
 
   /**
-   * A kill during a checkpoint whose outcome is not known yet. The time is taken just before the
-   * kill.
+   * A kill that has been carried out, but whose effect on the checkpoint is not known yet. {@code
+   * at} is the time just before the kill.
    */
   public record PendingKill(String taskManager, long checkpoint, Instant at) {}
 
@@ -52,10 +52,10 @@ public final class CheckpointKill {
 
   /**
    * Waits for a checkpoint in progress, kills the TaskManager, and waits for the next completed
-   * checkpoint. If the checkpoint had ended just before the kill, it tries again, three times in
-   * all.
+   * checkpoint. If the checkpoint had ended just before the kill, it tries again, up to three
+   * attempts in total.
    *
-   * @return every kill that was made; only the last kill can have failed its checkpoint
+   * @return every kill that was made; only the last one can have made its checkpoint fail
    * @throws HooklineException if a wait times out
    */
   public List<Kill> run() {
@@ -78,7 +78,6 @@ public final class CheckpointKill {
    * Waits for a checkpoint in progress and kills the TaskManager. The checkpoint may have ended
    * just before the kill; see {@link #status}.
    *
-   * @return the kill
    * @throws HooklineException if a wait times out; then nothing was killed
    */
   public PendingKill killDuringCheckpoint() {
@@ -107,8 +106,9 @@ public final class CheckpointKill {
   }
 
   /**
-   * Finds a checkpoint that waits for ClickHouse: it is still in progress after 700 ms. A
-   * checkpoint that had passed its flush when ClickHouse was paused ends sooner.
+   * Returns the id of a checkpoint that is blocked by the paused ClickHouse, which is assumed if it
+   * is still in progress after 700 ms. A checkpoint that had already flushed when ClickHouse was
+   * paused completes sooner.
    */
   private FlinkResult<Long> inProgress(long after) {
     FlinkResult<FlinkClient.Checkpoints> checkpoints = flink.checkpoints();

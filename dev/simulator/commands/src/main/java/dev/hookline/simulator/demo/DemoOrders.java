@@ -21,7 +21,10 @@ import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/** The demo's custom source and its tables. No real sender has the source's name. */
+/**
+ * Generates the order events of the demo's shop, which is a custom source, and creates and checks
+ * the tables that sum them. The source's name is not that of any real sender.
+ */
 public final class DemoOrders {
   static final String SOURCE = "custom-demo-shop";
 
@@ -34,13 +37,16 @@ public final class DemoOrders {
 
   private DemoOrders() {}
 
-  /** Returns the latest events of orders, oldest first. An event is the same in every run. */
+  /**
+   * Returns the 120 most recent order events up to the given time, oldest first. They are
+   * deterministic, so every run generates the same event for the same time.
+   */
   public static List<Webhook> until(Instant end) {
     long last = end.getEpochSecond() / INTERVAL_SECONDS;
     return LongStream.rangeClosed(last - ORDERS + 1, last).mapToObj(DemoOrders::order).toList();
   }
 
-  /** Every tenth event refunds the order of the event before it. */
+  /** Returns the event with this number. Every tenth event is a refund of the preceding order. */
   private static Webhook order(long number) {
     boolean isRefund = isRefund(number);
     long order = isRefund ? number - 1 : number;
@@ -68,7 +74,10 @@ public final class DemoOrders {
             .bind("source", SOURCE));
   }
 
-  /** Returns the sender's own sum of the payments of earlier runs and of this run. */
+  /**
+   * Returns the expected revenue in cents, which is the sum of the payments that this run and
+   * earlier runs have sent.
+   */
   static long sentCents(List<String> earlier, SenderHistory history) {
     return Stream.concat(earlier.stream(), history.acknowledged().stream())
         .map(EVENT_ID::matcher)
@@ -81,7 +90,8 @@ public final class DemoOrders {
   }
 
   /**
-   * Returns the sum of the rollup, once it has reached the sender's sum or the timeout has passed.
+   * Waits until the rollup's revenue reaches {@code sent} cents or the timeout passes, and returns
+   * that revenue.
    */
   static long rollupCents(ClickHouseClient analyst, long sent, Duration timeout)
       throws InterruptedException {
@@ -101,8 +111,8 @@ public final class DemoOrders {
   }
 
   /**
-   * Creates the tables, unless the installation has events of a real organisation. Returns whether
-   * they exist now.
+   * Creates the shop's tables, unless the installation has events of a real organisation, and
+   * returns whether it has succeeded.
    */
   static boolean createTables(Installation installation, Path folder, Consumer<String> report) {
     Optional<ClickHouseClient> client = installation.migrationClient();

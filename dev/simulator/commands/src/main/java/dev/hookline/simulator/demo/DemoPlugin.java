@@ -9,12 +9,14 @@ import java.util.List;
 import java.util.ServiceLoader;
 
 /**
- * What the demo shows beyond its proof of exactly-once. An implementation is also a picocli mixin,
- * so it may add options to {@code hookline demo}.
+ * Lets an application extend the demo beyond the exactly-once check. An implementation is also a
+ * picocli mixin, so it can add options to {@code hookline demo}.
  */
 public interface DemoPlugin {
 
-  /** Runs another demo if this plugin's options ask for one, and returns whether it did. */
+  /**
+   * Runs a different demo if this plugin's options request it, and returns whether it has done so.
+   */
   default boolean runInstead(
       CliContext context, InstallationOption installation, boolean exit, boolean json)
       throws IOException, InterruptedException {

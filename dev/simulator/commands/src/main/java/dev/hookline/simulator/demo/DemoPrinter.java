@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Prints the end of a demo. With {@code --json} it goes to stderr. */
+/** Prints the demo's final summary, which goes to stderr if {@code --json} was given. */
 public final class DemoPrinter {
 
   private DemoPrinter() {}
@@ -48,7 +48,10 @@ public final class DemoPrinter {
     }
   }
 
-  /** Prints commands to try, and last the page's address, or how to get it if the stack stops. */
+  /**
+   * Prints commands for the user to try, followed by the URL of the web page. If the stack is about
+   * to stop, it prints how to start it again instead of the URL.
+   */
   public static void nextSteps(
       Terminal terminal, List<String> commands, Optional<URI> page, boolean exit) {
     terminal.print(

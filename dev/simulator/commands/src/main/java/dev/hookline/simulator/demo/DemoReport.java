@@ -9,14 +9,20 @@ import java.util.List;
  * The result of a demo.
  *
  * @param json the output of {@code demo --json}
- * @param failedAuditFields the audit's counts that must be 0 and are not
+ * @param failedAuditFields the names of the audit's counts that should be 0 but are not
  */
 record DemoReport(ObjectNode json, List<String> failedAuditFields) {
 
-  /** The field is absent if the demo had no TaskManager to kill. */
+  /**
+   * The JSON field that says whether the kill hit a checkpoint. It is absent if the demo had no
+   * TaskManager to kill.
+   */
   static final String KILLED_IN_CHECKPOINT = "checkpoint_in_progress_at_kill";
 
-  /** The shop's revenue. Both fields are absent if the demo created no rollup. */
+  /**
+   * The JSON fields with the shop's revenue as it was sent and as the rollup has summed it. Both
+   * are absent if the demo created no rollup.
+   */
   static final String SENT_CENTS = "sent_cents";
 
   static final String ROLLUP_CENTS = "rollup_cents";
@@ -44,8 +50,8 @@ record DemoReport(ObjectNode json, List<String> failedAuditFields) {
   }
 
   /**
-   * Lists the failed checks. Until the audit settles, rows may still arrive, so only extra rows
-   * fail.
+   * Lists the failed checks. If the job has not caught up, missing rows may still arrive, so only
+   * unexpected and duplicate rows count as failures.
    */
   private List<String> failures() {
     List<String> failures = new ArrayList<>();

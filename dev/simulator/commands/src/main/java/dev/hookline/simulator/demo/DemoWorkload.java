@@ -31,16 +31,19 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The deliveries of one run: the simulated company's webhooks that are not stored yet, oldest
- * first. So a later run continues the company and never duplicates it. If few webhooks are new, the
- * run is padded with pings, which change no object.
+ * The deliveries of one demo run, which are the simulated company's webhooks that are not stored
+ * yet, oldest first. A later run therefore continues the company's history instead of duplicating
+ * it. If there are too few new webhooks, the run is padded with pings, which change no object.
  */
 public final class DemoWorkload implements Supplier<ScheduledDelivery> {
 
-  /** Sending this many takes long enough for the kill of a TaskManager. */
+  /**
+   * The minimum default size of a run, so that sending lasts long enough to kill a TaskManager in
+   * the middle of it.
+   */
   private static final int MIN_EVENTS = 1000;
 
-  /** About a year of the company. */
+  /** The maximum default size of a run, which is about a year of the company's history. */
   private static final int MAX_EVENTS = 15_000;
 
   private static final byte[] PING = "{\"zen\": \"Keep it logically awesome.\"}".getBytes(UTF_8);
@@ -55,8 +58,8 @@ public final class DemoWorkload implements Supplier<ScheduledDelivery> {
       """;
 
   /**
-   * The ids of the company's repositories and Jira projects are in one range with the monorepo's
-   * id.
+   * Selects the ids of the simulated company's stored events. The ids of all its repositories and
+   * Jira projects lie in a fixed range around the monorepo's id.
    */
   private static final String STORED_IDS =
       """
@@ -78,10 +81,11 @@ public final class DemoWorkload implements Supplier<ScheduledDelivery> {
   /**
    * Creates a workload.
    *
-   * @param missing oldest first; if there are too many, the newest are sent
+   * @param missing the webhooks that are not stored yet, oldest first; if there are too many, the
+   *     newest are sent
    * @param events the number of deliveries; null for all that are missing
-   * @param secrets by source
-   * @param providers by source
+   * @param secrets the webhook secret of each source
+   * @param providers looks up the provider of a source
    */
   DemoWorkload(
       List<Webhook> missing,
@@ -95,7 +99,10 @@ public final class DemoWorkload implements Supplier<ScheduledDelivery> {
     this.webhooks = missing.subList(Math.max(0, missing.size() - size), missing.size());
   }
 
-  /** Returns the company's webhooks up to now that have no row. The job must have caught up. */
+  /**
+   * Returns the company's webhooks up to now that are not stored in ClickHouse. The job must have
+   * caught up with Kafka.
+   */
   public static List<Webhook> missing(ClickHouseClient analyst, Instant now) {
     Sql monorepoId = Sql.of(MONOREPO_ID).bind("org", Demo.ORG).bind("name", MONOREPO);
     String storedId = analyst.text(monorepoId, "TSV").strip();
@@ -157,7 +164,10 @@ public final class DemoWorkload implements Supplier<ScheduledDelivery> {
         GitHubProvider.NAME, org, "ping", UUID.randomUUID().toString(), HOOK, JSON, PING);
   }
 
-  /** Returns the next webhook or ping. Some of GitHub's bodies are sent as a form. */
+  /**
+   * Returns the next webhook, or a ping once there are none left. Some GitHub bodies are
+   * form-encoded.
+   */
   OutgoingDelivery next() {
     count++;
     if (count > webhooks.size()) {

@@ -9,11 +9,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Compares the sender's history with the rows that analysts read. The audit cannot do that, because
- * it starts from Kafka's records.
+ * The result of comparing what the demo sent with the rows in {@code v_events}. The audit cannot
+ * make this comparison, because it only knows the records in Kafka.
  *
- * @param lost acknowledged deliveries without a row
- * @param unexpected deliveries that have a row, but were refused or never sent
+ * @param lost the identities of acknowledged deliveries that have no row
+ * @param unexpected the identities that have a row, although they were refused or never sent
  */
 record HistoryCheck(Set<String> lost, Set<String> unexpected) {
 

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.UUID;
 import picocli.CommandLine.Command;
 
-/** What the demo shows if no application is installed. */
+/** The default {@link DemoPlugin}, which is used if no application is installed. */
 @Command
 public final class PipelineDemo implements DemoPlugin {
 
@@ -22,7 +22,10 @@ public final class PipelineDemo implements DemoPlugin {
         "query \"SELECT currency, sum(cents) FROM hookline_own.demo_revenue GROUP BY currency\"");
   }
 
-  /** The job rejects the second body, which the {@code data-incomplete} rule reports. */
+  /**
+   * Returns two different bodies with the same delivery id. The job rejects the second as a
+   * conflict, which triggers the {@code data-incomplete} rule.
+   */
   @Override
   public AlertScenario alertScenario() {
     String id = UUID.randomUUID().toString();

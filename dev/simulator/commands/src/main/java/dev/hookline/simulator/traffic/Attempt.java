@@ -7,12 +7,12 @@ import dev.hookline.clients.gateway.AttemptOutcome;
  *
  * @param identity the identity of the {@link DeliverySpec}
  * @param number 1 for the first attempt of its identity
- * @param gateway which gateway it was sent to: 1, 2 …
- * @param startMillis before the first byte was sent, epoch millis
- * @param endMillis when the outcome was known, epoch millis
- * @param outcome what the sender knows
+ * @param gateway the number of the gateway that it was sent to, starting at 1
+ * @param startMillis the time just before the request was sent, in epoch millis
+ * @param endMillis the time at which the outcome was known, in epoch millis
+ * @param outcome whether the gateway has accepted the delivery, as far as the sender can tell
  * @param status HTTP status; 0 when there was no response
- * @param detail the start of a response that is no 2xx, or the reason why there was none
+ * @param detail the beginning of a non-2xx response's body, or the reason why there was no response
  */
 public record Attempt(
     String identity,

@@ -5,20 +5,22 @@ import dev.hookline.contract.ContentHash;
 import java.util.Map;
 
 /**
- * A delivery's content and expected outcome, computed without the product's code.
+ * A delivery's content and expected outcome, which the checks compare with the stored rows and
+ * which is computed independently of the job.
  *
  * @param identity {@code org:source:eventId}
  * @param org the organisation in the URL
  * @param source {@code github} or {@code jira}
  * @param eventType the provider's event type
  * @param bodyHash SHA-256 of the body as sent, lower-case hex
- * @param payloadHash SHA-256 of the JSON in the body (of a form: its payload), lower-case hex
+ * @param payloadHash SHA-256 of the JSON in the body (for a form, of its payload field), lower-case
+ *     hex
  * @param payloadBytes size of the body as sent, in bytes
  * @param payloadTimeMillis the payload's event time in epoch millis; 0 if it has none
  * @param expectation the required outcome
  * @param person the person whose hourly activity it counts towards; empty for no person
- * @param contributions metric to amount, by docs/reference/events.md#hourly-activity-per-person;
- *     empty for none
+ * @param contributions the amount that it adds to each metric of the hourly activity; see
+ *     docs/reference/events.md#hourly-activity-per-person
  */
 public record DeliverySpec(
     String identity,
@@ -34,11 +36,14 @@ public record DeliverySpec(
     Map<String, Long> contributions) {
 
   public enum Expectation {
-    /** One row of {@code v_events}. */
+    /** The delivery must result in exactly one row in {@code v_events}. */
     ROW,
-    /** Accepted by the gateway, then one row of {@code v_rejected_events}. */
+    /**
+     * The gateway must accept the delivery, and it must result in one row in {@code
+     * v_rejected_events}.
+     */
     REJECTED,
-    /** Never accepted: no 2xx, no row anywhere. */
+    /** The gateway must refuse the delivery, so it gets no 2xx and no row in any table. */
     REFUSED
   }
 

@@ -17,8 +17,8 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
- * Records a sender's history in memory and in a JSON Lines file. Each line is flushed before the
- * call returns. Thread-safe.
+ * Records a sender's deliveries and attempts, both in memory and in a JSON Lines file. Each line is
+ * flushed before the call returns. Thread-safe.
  */
 public final class HistoryLog implements AutoCloseable {
 
@@ -52,9 +52,9 @@ public final class HistoryLog implements AutoCloseable {
   }
 
   /**
-   * Counts an attempt as in flight until {@link #attemptEnded}.
+   * Marks the start of an attempt, which counts as in flight until {@link #attemptEnded} is called.
    *
-   * @return its start, epoch millis
+   * @return the start time in epoch millis
    */
   synchronized long attemptStarts() {
     long now = System.currentTimeMillis();
@@ -67,7 +67,7 @@ public final class HistoryLog implements AutoCloseable {
     inFlight.computeIfPresent(startMillis, (start, count) -> count == 1 ? null : count - 1);
   }
 
-  /** Returns whether every attempt that started up to this time has its outcome in the history. */
+  /** Returns whether the outcomes of all attempts that started by this time have been recorded. */
   public synchronized boolean isCompleteUpTo(Instant timestamp) {
     return inFlight.isEmpty() || inFlight.firstKey() > timestamp.toEpochMilli();
   }

@@ -13,7 +13,7 @@ public enum InvalidRequest {
   WRONG_SIGNATURE(401),
   NO_SIGNATURE(401),
   SHORT_SIGNATURE(401),
-  /** A valid signature in the header of the other provider. */
+  /** A valid signature, but sent in Jira's signature header for GitHub, or the other way round. */
   SIGNED_LIKE_THE_OTHER_SOURCE(401),
   BROKEN_JSON(400),
   NO_BODY(400),
@@ -21,11 +21,11 @@ public enum InvalidRequest {
   MORE_THAN_AN_OBJECT(400),
   FORM_WITH_BROKEN_PAYLOAD(400),
   FORM_WITHOUT_PAYLOAD(400),
-  /** GitHub names the event type in a header, Jira in the body. */
+  /** No event type, which GitHub sends in a header and Jira in the body. */
   NO_EVENT_TYPE(400),
   BLANK_IN_EVENT_TYPE(400),
   EVENT_TYPE_IS_NO_TEXT(400, "jira"),
-  /** A Jira delivery without an id is valid. */
+  /** No delivery id. It applies only to GitHub, because a Jira delivery without an id is valid. */
   NO_ID(400, "github"),
   BLANK_IN_ID(400),
   LONG_ID(400),
@@ -35,10 +35,10 @@ public enum InvalidRequest {
   NO_MEDIA_TYPE(415),
   OTHER_MEDIA_TYPE(415),
   COMPRESSED(415),
-  /** Over 25 MiB, the most that GitHub sends. */
+  /** A body over 25 MiB, which is the most that GitHub sends. */
   TOO_LARGE(413);
 
-  /** A valid name of an organisation that no gateway serves. */
+  /** An organisation name that is well-formed, but not configured on any gateway. */
   public static final String NOBODY = "nobody";
 
   private static final String BLANK = "two words";

@@ -12,8 +12,9 @@ public final class Polling {
   private Polling() {}
 
   /**
-   * Returns a wait that polls at once, in the calling thread, and ignores uncaught exceptions of
-   * other threads. An interrupt ends it with an undeclared {@link InterruptedException}.
+   * Returns an Awaitility condition factory that polls in the calling thread, without an initial
+   * delay, and ignores uncaught exceptions of other threads. An interrupt ends the wait with an
+   * undeclared {@link InterruptedException}.
    */
   public static ConditionFactory await(String what, Duration timeout) {
     return Awaitility.await(what)
@@ -25,7 +26,7 @@ public final class Polling {
         .failFast(() -> throwIfInterrupted(what));
   }
 
-  /** Awaitility itself sleeps through interrupts. */
+  /** Throws if the thread has been interrupted, which Awaitility itself would ignore. */
   private static boolean throwIfInterrupted(String what) throws InterruptedException {
     if (Thread.interrupted()) {
       throw new InterruptedException("while waiting for " + what);

@@ -4,12 +4,13 @@ import dev.hookline.clients.gateway.Request;
 import java.time.Duration;
 
 /**
- * A delivery and its schedule.
+ * A delivery together with the schedule on which {@link Traffic} sends it and its duplicate.
  *
- * @param delay before the first attempt, so that deliveries overtake each other
- * @param repeated the request of the duplicate: the same event, perhaps from another hook
+ * @param delay the wait before the first attempt, which lets deliveries arrive out of order
+ * @param repeated the duplicate's request, which has the same event but may come from another hook
  * @param repeat when the duplicate is sent
- * @param pause between the first response and a duplicate sent {@link Repeat#AFTER_RESPONSE}
+ * @param pause the wait between the first response and a duplicate that is sent {@link
+ *     Repeat#AFTER_RESPONSE}
  */
 public record ScheduledDelivery(
     DeliverySpec spec,
@@ -29,14 +30,17 @@ public record ScheduledDelivery(
   /** When a delivery is sent a second time, whatever its first response was. */
   public enum Repeat {
     NEVER,
-    /** Together with the first. */
+    /** At the same time as the original. */
     AT_ONCE,
     AFTER_RESPONSE,
     /** When {@link Traffic} ends. */
     AT_END
   }
 
-  /** Returns a delivery that is sent now, and perhaps a second time. */
+  /**
+   * Returns a delivery that is sent without delay, and whose duplicate, if any, is the same
+   * request.
+   */
   public static ScheduledDelivery now(DeliverySpec spec, Request request, Repeat repeat) {
     return new ScheduledDelivery(
         spec, request, Start.NOW, Duration.ZERO, request, repeat, Duration.ZERO);

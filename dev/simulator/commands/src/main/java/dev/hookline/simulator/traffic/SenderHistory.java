@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** A sender's deliveries and attempts. Immutable. */
+/** An immutable snapshot of the deliveries that a sender has made, and of their attempts. */
 public final class SenderHistory {
 
   private final Map<String, DeliverySpec> specs;
@@ -63,19 +63,25 @@ public final class SenderHistory {
     return new TreeSet<>(attempts.keySet());
   }
 
-  /** Returns the identities with at least one 2xx. Each must be counted. */
+  /** Returns the identities that got at least one 2xx, each of which the pipeline must count. */
   public Set<String> acknowledged() {
     return identitiesWith(AttemptOutcome.OK);
   }
 
-  /** Returns the identities that may have been accepted: with a 2xx or an unknown outcome. */
+  /**
+   * Returns the identities that the gateway may have accepted, because an attempt got a 2xx or has
+   * an unknown outcome.
+   */
   public Set<String> possible() {
     Set<String> possible = identitiesWith(AttemptOutcome.OK);
     possible.addAll(identitiesWith(AttemptOutcome.UNKNOWN));
     return possible;
   }
 
-  /** Returns the number of attempts after the first attempt of each delivery. */
+  /**
+   * Returns the total number of retries and duplicates, that is, of all attempts except each
+   * delivery's first.
+   */
   public int redelivered() {
     return attempts.values().stream().mapToInt(List::size).sum() - attempts.size();
   }

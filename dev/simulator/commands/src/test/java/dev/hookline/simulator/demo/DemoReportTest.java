@@ -36,7 +36,7 @@ class DemoReportTest {
             "demo failed: lost is 3, checkpoint_in_progress_at_kill is false, audit.lost is 3");
   }
 
-  /** A job that was down while the audit waited has lost nothing. */
+  /** If the job was down while the audit waited, the missing rows are only late, not lost. */
   @Test
   void beforeTheAuditSettlesOnlyASurplusRowFails() {
     assertThat(report(1, true, false).exitCode()).isEqualTo(ExitCode.ERROR);

@@ -22,7 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 
-/** The outbox in a whole stack. {@link StackFaultsIT} runs these checks. */
+/** Checks alerts and the outbox in a complete stack. {@link StackFaultsIT} runs these checks. */
 record AlertsChecks(Path home, AlertsDemo demo) {
   private static final Duration TIMEOUT = Duration.ofMinutes(5);
   private static final String TEXT = "The numbers of acme are incomplete: a conflict";
@@ -61,7 +61,7 @@ record AlertsChecks(Path home, AlertsDemo demo) {
     assertThat(run("outbox", "drop", id).out()).isEqualTo("1 dropped\n");
   }
 
-  /** That includes any rule that waits for the lag of the real job. */
+  /** Checks all shipped rules, including any that depends on the lag of the real job. */
   void everyShippedRuleRunsAndThePageShowsTheMessage() throws IOException {
     URI console = target().console().orElseThrow();
     String password = Password.CONSOLE.read(new DataDirectory(home));
@@ -88,7 +88,10 @@ record AlertsChecks(Path home, AlertsDemo demo) {
     }
   }
 
-  /** A rule is off if it has a destination of its own, because only the team's has a URL here. */
+  /**
+   * Asserts that a rule is running, or that it is off if its destination is not {@code team}, which
+   * is the only one with a URL here.
+   */
   private static void assertState(JsonNode rule) {
     boolean isOff = rule.path("detail").asText().matches("destination (?!team )\\S+ has no URL.*");
     assertThat(rule.path("state").asText())

@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
-/** Runs commands that read GitHub's API against a fake of it, and against a whole stack. */
+/** Runs commands that read GitHub's API, using a fake API server and a real local stack. */
 public final class ApiCommandRunner implements AutoCloseable {
   private static final Duration TIMEOUT = Duration.ofMinutes(5);
 

@@ -12,13 +12,14 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The files of the archive as a user has them: in a path with a space, and called through a link.
+ * The release archive as a user might install it: unpacked into a path with a space, and called
+ * through a symbolic link.
  *
- * @param files all paths in the directory, right after it was made
+ * @param files all paths in the directory right after it was assembled
  */
 record Archive(Path directory, Path command, List<Path> files) {
 
-  /** Empties the parent, and lays the archive out in it. */
+  /** Empties the parent directory, and assembles the archive's files in it. */
   static Archive assemble(Path parent) throws IOException {
     TestDirectories.empty(parent);
     Path directory = parent.resolve("my tools");
@@ -34,7 +35,7 @@ record Archive(Path directory, Path command, List<Path> files) {
     return new Archive(directory, link, list(directory));
   }
 
-  /** Checks the content, and that its use has added no file. */
+  /** Asserts that the archive has the expected files, and that running it has not added any. */
   void assertCompleteAndUnchanged() throws IOException {
     assertThat(list(directory)).isEqualTo(files);
     assertThat(files)

@@ -20,7 +20,7 @@ import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
-/** {@code reconcile} against the whole stack. {@link StackFaultsIT} runs this test. */
+/** Tests {@code reconcile} against a complete stack. {@link StackFaultsIT} runs this test. */
 abstract class CompletenessChecks {
   private final Path home;
   private final Installation target;

@@ -28,7 +28,9 @@ import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
 
-/** docker-compose.yml and the images, as far as no Docker engine is needed. */
+/**
+ * Checks docker-compose.yml and the Dockerfile as far as that is possible without a Docker engine.
+ */
 class ComposeFileTest {
 
   private static final Path ROOT = Checkout.root();
@@ -44,7 +46,10 @@ class ComposeFileTest {
     }
   }
 
-  /** The program is fetched where it is missing; on Debian 12 that must work. */
+  /**
+   * docker-compose is downloaded if it is missing. If that fails, the test is skipped, except on
+   * Debian 12.
+   */
   @Test
   void dockerComposeAcceptsTheFile(@TempDir Path temp) throws Exception {
     Optional<DockerCompose> compose =
@@ -67,7 +72,7 @@ class ComposeFileTest {
     assertThat(COMPOSE).doesNotContainPattern("PASSWORD:-[^}]");
   }
 
-  /** Docker builds them side by side, and the second one to finish would fail. */
+  /** Docker builds the services in parallel, so the second build of the same image would fail. */
   @Test
   void noTwoServicesOfAStartBuildOneImage() {
     Map<String, Map<String, Map<String, Object>>> file =
@@ -164,7 +169,10 @@ class ComposeFileTest {
     return names;
   }
 
-  /** Else the tests on containers would show another server than the one that runs. */
+  /**
+   * Otherwise the container tests would cover different server versions than those that Compose
+   * runs.
+   */
   @Test
   void theServersAreThoseOfTheTestsOnContainers() throws Exception {
     Properties images = new Properties();

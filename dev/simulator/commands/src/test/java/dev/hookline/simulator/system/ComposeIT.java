@@ -19,10 +19,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
- * The whole system under docker-compose, as on a machine that has only Docker. It runs only by
- * {@code ./hookline test --containers}: it needs a Docker engine, the images (dev/stand-in-images
- * makes some) and the right to kill the processes of containers. It has a project, ports and
- * volumes of its own, and removes them.
+ * Tests the whole system under docker-compose, as on a machine that has only Docker. It runs only
+ * with {@code ./hookline test --containers}, because it needs a Docker engine, the base images
+ * (dev/stand-in-images can build substitutes) and permission to kill the containers' processes. It
+ * uses its own Compose project, ports and volumes, and removes them afterwards.
  */
 @EnabledIfSystemProperty(
     named = "hookline.containers",
@@ -91,7 +91,7 @@ class ComposeIT {
         .untilAsserted(() -> hookline("status"));
   }
 
-  /** Runs a command in a container; it must succeed. Its last line is JSON. */
+  /** Runs a command in a container, asserts that it succeeds, and returns its JSON result. */
   private JsonNode hookline(String... arguments) throws IOException {
     String service = arguments[0].equals("demo") ? "simulator" : "hookline";
     List<String> command = new ArrayList<>(List.of("run", "--rm", "-T", service));
@@ -106,7 +106,8 @@ class ComposeIT {
   }
 
   /**
-   * The process and not the container: the engine does not restart one that it killed on request.
+   * Kills a service's process and waits for its restart. Killing the container would not work,
+   * because Docker does not restart a container that it was asked to kill.
    */
   private void kill(String service) throws IOException {
     String container = compose.run(SHORT, "ps", "-q", service).lines().findFirst().orElseThrow();

@@ -20,7 +20,10 @@ import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
 
-/** Runs the command of Compose's Kafka without Docker. Scripts replace the broker and df. */
+/**
+ * Tests the start command of the Kafka service in docker-compose.yml without Docker, using scripts
+ * in place of the broker and df.
+ */
 class ComposeKafkaTest {
 
   private static final Path ROOT = Checkout.root();
@@ -66,7 +69,7 @@ class ComposeKafkaTest {
     assertThat(start()).startsWith("broker");
   }
 
-  /** Returns the first line of the container's log. */
+  /** Runs the service's command, and returns the first line of its log. */
   private String start() throws IOException {
     Map<String, Map<String, Map<String, Object>>> file =
         new Yaml(new SafeConstructor(new LoaderOptions()))

@@ -19,7 +19,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** The program docker-compose, or docker's own compose, whichever is here; else Debian's. */
+/**
+ * Runs Docker Compose, using {@code docker-compose}, {@code docker compose}, or else a downloaded
+ * Debian package.
+ */
 final class DockerCompose {
 
   private static final DebianPackage DEBIANS =
@@ -35,10 +38,9 @@ final class DockerCompose {
   }
 
   /**
-   * Looks for it, and where there is none takes Debian's, which is downloaded once and installed
-   * nowhere.
+   * Finds an installed Docker Compose, or else downloads Debian's package into the cache.
    *
-   * @param environment added to this process's own
+   * @param environment variables to add to this process's environment
    * @return empty if it is unavailable; the reason is logged
    */
   static Optional<DockerCompose> findOrFetch(Map<String, String> environment) {
@@ -65,7 +67,10 @@ final class DockerCompose {
     return Optional.empty();
   }
 
-  /** A script of Debian 12's names the installed Python, which may be missing; a program is one. */
+  /**
+   * Returns the command that runs the unpacked docker-compose. On Debian 12 it is a script whose
+   * shebang names a Python that may not be installed, so the interpreter is chosen here.
+   */
   private static List<String> program(Path root) throws IOException {
     Path file = root.resolve("usr/bin/docker-compose");
     try (InputStream in = Files.newInputStream(file)) {
@@ -79,10 +84,10 @@ final class DockerCompose {
   }
 
   /**
-   * Looks for it.
+   * Finds an installed {@code docker-compose} or {@code docker compose}.
    *
-   * @param environment added to this process's own
-   * @return empty when neither is here
+   * @param environment variables to add to this process's environment
+   * @return empty if neither is installed
    */
   static Optional<DockerCompose> find(Map<String, String> environment) {
     for (List<String> candidate :
@@ -94,13 +99,13 @@ final class DockerCompose {
           return Optional.of(new DockerCompose(candidate, environment));
         }
       } catch (IOException notHere) {
-        // the other form may be
+        // try the next candidate
       }
     }
     return Optional.empty();
   }
 
-  /** Looks for it; one of both must be here. */
+  /** Finds an installed Docker Compose, and fails if there is none. */
   static DockerCompose need(Map<String, String> environment) {
     return find(environment)
         .orElseThrow(() -> new AssertionError("neither docker-compose nor docker compose"));
@@ -116,11 +121,11 @@ final class DockerCompose {
     return variables;
   }
 
-  /** What a program printed, on both streams, and its exit code. */
+  /** A program's exit code, and its combined stdout and stderr. */
   record Run(int exitCode, String output) {}
 
   /**
-   * Runs it in the directory of docker-compose.yml and returns what it printed; it must succeed.
+   * Runs Docker Compose in the checkout's root, asserts that it succeeds, and returns its output.
    */
   String run(Duration limit, String... arguments) throws IOException {
     List<String> command = new ArrayList<>(program);
@@ -128,12 +133,12 @@ final class DockerCompose {
     return succeed(command, environment, limit);
   }
 
-  /** Whether a program that is run there succeeds. */
+  /** Runs a program in the checkout's root, and returns whether it succeeds. */
   static boolean succeeds(List<String> command, Duration limit) throws IOException {
     return run(command, Map.of(), limit).exitCode() == 0;
   }
 
-  /** Runs any program there; it must succeed. */
+  /** Runs a program in the checkout's root, asserts that it succeeds, and returns its output. */
   static String succeed(List<String> command, Map<String, String> environment, Duration limit)
       throws IOException {
     Run run = run(command, environment, limit);

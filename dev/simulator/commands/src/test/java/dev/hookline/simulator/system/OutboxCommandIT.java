@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code hookline outbox} against PostgreSQL alone. */
+/** Tests {@code hookline outbox} with PostgreSQL as the only running server. */
 class OutboxCommandIT {
   @RegisterExtension
   static final ServersExtension SERVERS = ServersExtension.with(ServerType.POSTGRES);

@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** What the console reads from a running gateway and job. {@link DemoIT} runs these tests. */
+/** Tests what the console reads from a running gateway and job. {@link DemoIT} runs these tests. */
 abstract class PipelinePageChecks {
   private static final Duration TIMEOUT = Duration.ofMinutes(3);
 

@@ -77,7 +77,8 @@ class StackFaultsIT {
     stack.kill("gateway");
     stack.awaitAllUp();
 
-    // Each is sent once: a slow machine may answer a few with 503, and they may be stored or not.
+    // Each example is sent only once. A slow machine may answer a few with 503, and those may or
+    // may not be stored.
     JsonNode examples = stack.run("send", "--source", "github", "--examples", "--json").json();
     long accepted = examples.at("/by_status/202").asLong();
     assertThat(accepted).as(examples.toString()).isGreaterThan(300);

@@ -26,7 +26,8 @@ public record StackUnderTest(Path home, Map<String, String> environment) {
   public static final Duration TIMEOUT = Duration.ofMinutes(5);
 
   /**
-   * A command that a slow machine leaves inconclusive is run again. All commands are idempotent.
+   * How often a command is run if it exits with an error, as it may on a slow machine. All commands
+   * are idempotent.
    */
   private static final int MAX_RUNS = 3;
 
@@ -67,7 +68,7 @@ public record StackUnderTest(Path home, Map<String, String> environment) {
     return Installation.load(new StackDirectory(home).installationFile(), environment);
   }
 
-  /** Sends a webhook of GitHub until it is acknowledged. */
+  /** Sends a GitHub webhook repeatedly until it is acknowledged. */
   public void deliver(Webhook webhook) throws IOException {
     Path body = Files.write(home.resolve("webhook.json"), webhook.body());
     String[] send = {

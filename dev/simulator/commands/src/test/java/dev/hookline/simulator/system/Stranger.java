@@ -28,9 +28,15 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManagerFactory;
 
-/** Tries every TCP port of a stack's processes, as a user of the machine who has no credential. */
+/**
+ * Probes every TCP port of a stack's processes as a local user without credentials would, to check
+ * that access is denied.
+ */
 final class Stranger {
-  /** Kafka's DescribeCluster, version 0. An open broker and an open controller both respond. */
+  /**
+   * A Kafka DescribeCluster request, version 0, which both a broker and a controller answer if they
+   * require no login.
+   */
   private static final byte[] DESCRIBE_CLUSTER =
       HexFormat.of().parseHex("0000000d003c000000000001ffff000000");
 
@@ -49,7 +55,8 @@ final class Stranger {
   }
 
   /**
-   * Fails for a port that serves a stranger, unless its process is one of {@code openProcesses}.
+   * Asserts that every port denies unauthenticated access, except the ports of {@code
+   * openProcesses}.
    */
   void assertEveryPortRefuses(String... openProcesses) throws Exception {
     assertThat(listeningPorts(stack.state().supervisor().pid())).isEmpty();
@@ -118,7 +125,7 @@ final class Stranger {
     }
   }
 
-  /** The two handshakes differ only in the client's certificate. */
+  /** Asserts that a TLS handshake succeeds with the client certificate, and fails without it. */
   private void assertNeedsCertificate(int port) throws Exception {
     handshake(credentials.flinkTls(), port);
     var trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());

@@ -6,12 +6,12 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.stream.Stream;
 
-/** Directories that tests over whole stacks begin with. */
+/** Prepares empty data directories for tests that run a whole stack. */
 public final class TestDirectories {
 
   private TestDirectories() {}
 
-  /** Makes the directory, or removes all that is in it. */
+  /** Creates the directory, or deletes its content if it exists. */
   public static void empty(Path home) throws IOException {
     if (Files.exists(home)) {
       try (Stream<Path> files = Files.walk(home)) {

@@ -14,11 +14,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Six months of an online shop with twelve services. The reviews of {@code payments} got slow ten
- * weeks ago, when its main reviewer left.
+ * Generates the demo's webhooks, which cover six months of an online shop with twelve services. In
+ * its story, the reviews of {@code payments} became slow ten weeks ago, when the main reviewer
+ * left.
  *
- * <p>There is only one history, which is moved by whole weeks. So its story and its ticket keys are
- * the same for everybody. A later end only adds webhooks.
+ * <p>The history is always the same, and is only shifted by whole weeks to end in the present, so
+ * everybody sees the same story and the same ticket keys. A later end time only appends webhooks.
  */
 public final class AcmeHistory {
 
@@ -27,22 +28,29 @@ public final class AcmeHistory {
   /** The repository with several services. */
   public static final String MONOREPO = "storefront";
 
-  /** A recent ticket with several pull requests. */
+  /** The key of a recent ticket that has several pull requests. */
   public static final String TICKET = "SHOP-78";
 
-  /** Covers the page's default period and the previous period. */
+  /**
+   * The length of the history in weeks, which covers the web page's default period and the period
+   * before it.
+   */
   static final int WEEKS = 28;
 
-  /** With this seed, no other service's metrics change much by chance. */
+  /**
+   * The random seed, chosen so that only the story, and not chance, changes a service's metrics
+   * noticeably.
+   */
   private static final long SEED = 3;
 
   /**
-   * The day from which all ids are derived: the Tuesday of the first week shown. Release 0.1.0 took
-   * the Monday. Its histories keep their shorter stocktake, so that the demo can continue them.
+   * The date from which all ids are derived, which is the Tuesday of the week in which the demo
+   * first ran. Release 0.1.0 used the Monday, so a Monday marks a history of that release. Such a
+   * history keeps its shorter deployment freeze, so that the demo can continue it.
    */
   private final LocalDate idDay;
 
-  /** Creates the history as it is first shown on this day, in UTC. */
+  /** Creates the history for a demo that runs for the first time on the given day, in UTC. */
   public AcmeHistory(LocalDate day) {
     this(day.with(DayOfWeek.TUESDAY).toEpochDay());
   }
@@ -51,13 +59,16 @@ public final class AcmeHistory {
     this.idDay = LocalDate.ofEpochDay(idEpochDay);
   }
 
-  /** Returns the history in which a repository or project has this id, if the demo made that id. */
+  /**
+   * Returns the history to which a repository or project id belongs, or empty if the demo did not
+   * generate that id.
+   */
   public static Optional<AcmeHistory> ofRepository(long id) {
     long day = SimulatedOrganisation.ownerOf(id);
     return day > 0 && day < 100_000 ? Optional.of(new AcmeHistory(day)) : Optional.empty();
   }
 
-  /** Returns the webhooks before a moment, oldest first. */
+  /** Returns all webhooks before the given time, oldest first. */
   public List<Webhook> until(Instant end) {
     List<Webhook> webhooks = new ArrayList<>();
     Scheduler scheduler = new Scheduler(SEED, end);
@@ -80,7 +91,10 @@ public final class AcmeHistory {
     return webhooks;
   }
 
-  /** Leaves out what a later webhook repeats, because each webhook makes the demo slower. */
+  /**
+   * Returns whether the demo sends a webhook. Webhooks whose information a later one repeats are
+   * left out to keep the demo fast.
+   */
   private static boolean isNeeded(Webhook webhook) {
     return switch (webhook.eventType()) {
       case "deployment" -> false;

@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A service with its team, its builds and its deployments. */
+/** A simulated service, with its team, its CI builds and its deployments. */
 final class AcmeService {
 
   final AcmeCompany company;
@@ -17,10 +17,12 @@ final class AcmeService {
   final CiRunner ci;
   final Deployer deployer;
 
-  /** Null if the team uses GitHub's issues. */
+  /** The team's Jira project, or null if the team uses GitHub issues. */
   final @Nullable JiraProject jira;
 
-  /** Reviews the pull requests of all other authors. Null if the team shares the reviews. */
+  /**
+   * The person who reviews everybody else's pull requests, or null if the team shares the reviews.
+   */
   @Nullable User codeOwner;
 
   /** The median working time until the first review. */

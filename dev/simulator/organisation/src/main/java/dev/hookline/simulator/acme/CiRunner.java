@@ -21,7 +21,7 @@ final class CiRunner {
   private final String workflow;
   private final Duration buildTime;
 
-  /** Is called with the time and the branch of each build of a pull request. */
+  /** A listener that is called with the time and the branch whenever a pull request is built. */
   BiConsumer<Instant, String> onPullRequest = (at, branch) -> {};
 
   CiRunner(AcmeCompany company, ServiceProfile profile, SimulatedRepository repository) {

@@ -10,7 +10,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** One pull request, from its first commit to its merge. */
+/** Simulates one pull request, from its first commit to its merge. */
 final class CodeChange {
 
   private static final double ASSISTED_SHARE = 0.11;
@@ -56,7 +56,10 @@ final class CodeChange {
     return pullRequest;
   }
 
-  /** Writes the change and has it reviewed. The message gives the title and the body. */
+  /**
+   * Makes the first commit, and schedules the pull request and its review. The commit message
+   * provides the pull request's title and body.
+   */
   void start(Instant at, String message) {
     boolean isAssisted = !author.isBot() && scheduler.chance(ASSISTED_SHARE);
     String trailer = isAssisted ? "\n\nCo-authored-by: " + scheduler.pick(ASSISTANTS) : "";

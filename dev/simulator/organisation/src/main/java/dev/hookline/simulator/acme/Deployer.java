@@ -6,7 +6,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.function.Consumer;
 
-/** Deploys a service. A few deployments fail before they are live, and are repeated later. */
+/**
+ * Simulates the deployments of a service. A few of them fail before going live and are retried
+ * later.
+ */
 final class Deployer {
 
   private final Scheduler scheduler;
@@ -36,7 +39,10 @@ final class Deployer {
     frozenUntil = end;
   }
 
-  /** Schedules a deployment, unless one is scheduled. It ships all that is merged by its start. */
+  /**
+   * Schedules a deployment unless one is already pending. It will ship everything that has been
+   * merged by the time it starts.
+   */
   void schedule(Instant at) {
     if (isScheduled) {
       return;

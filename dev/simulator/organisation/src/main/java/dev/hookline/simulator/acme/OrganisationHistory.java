@@ -17,9 +17,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A history of the company in any size, without the demo's story and with many kinds of webhooks.
- * The same settings give the same webhooks. By default 12 people with 3 repositories work for 30
- * days.
+ * Generates the webhooks of a simulated company of configurable size, for tests and benchmarks.
+ * Unlike {@link AcmeHistory}, it has no story but more kinds of webhooks. The same settings always
+ * give the same webhooks. By default, 12 people work on 3 repositories for 30 days.
  */
 public final class OrganisationHistory {
 
@@ -34,10 +34,10 @@ public final class OrganisationHistory {
   private static final int PEOPLE_PER_TEAM = 6;
   private static final int TASKS_PER_OUTAGE = 15;
 
-  /** The measured mean without the webhooks of CI jobs. */
+  /** The measured average number of webhooks per task, excluding those of CI jobs. */
   private static final int WEBHOOKS_PER_TASK = 24;
 
-  /** What each job of the workflow adds to the webhooks of a task. */
+  /** The number of webhooks that each job of the CI workflow adds to a task. */
   private static final int WEBHOOKS_PER_JOB = 9;
 
   private final long seed;
@@ -61,7 +61,10 @@ public final class OrganisationHistory {
     return this;
   }
 
-  /** Sets the size of the company: at least 2 people, and at least 1 repository for each 6. */
+  /**
+   * Sets the size of the company. It needs at least 2 people, and at least one repository for every
+   * 6 people.
+   */
   public OrganisationHistory size(int newPeople, int newRepositories) {
     people = newPeople;
     repositories = newRepositories;
@@ -69,9 +72,9 @@ public final class OrganisationHistory {
   }
 
   /**
-   * Sets the approximate number of webhooks.
+   * Sets the approximate number of webhooks, and the number of CI jobs per build.
    *
-   * @param newEvents met within about 15 percent
+   * @param newEvents the target, which the history meets to within about 15 percent
    */
   public OrganisationHistory events(long newEvents, int newJobsPerBuild) {
     events = newEvents;
@@ -151,7 +154,10 @@ public final class OrganisationHistory {
         .toList();
   }
 
-  /** Returns a name of the list. When the list is used up, the names repeat with a number. */
+  /**
+   * Returns the name at the index. Beyond the end of the list, the names repeat with a number
+   * appended.
+   */
   private static String numbered(List<String> names, int index) {
     int round = index / names.size();
     return names.get(index % names.size()) + (round == 0 ? "" : round + 1);

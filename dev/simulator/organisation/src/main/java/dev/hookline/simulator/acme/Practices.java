@@ -10,10 +10,10 @@ package dev.hookline.simulator.acme;
  */
 record Practices(boolean isVaried, int jobsPerBuild, double botShare, double shareWithoutTicket) {
 
-  /** Sends few webhooks for each change, because each webhook makes the demo slower. */
+  /** The demo's practices, which cause few webhooks per change so that the demo stays fast. */
   static final Practices DEMO = new Practices(false, 1, 0.04, 0.65);
 
-  /** Sends many kinds of webhooks, even in a short history. */
+  /** Returns practices that cause many kinds of webhooks even in a short history. */
   static Practices varied(int jobsPerBuild) {
     return new Practices(true, jobsPerBuild, 0.08, 0.3);
   }

@@ -34,7 +34,10 @@ final class Scheduler {
     this.end = end;
   }
 
-  /** Schedules an action, which is called with its time. Drops an action after the end. */
+  /**
+   * Schedules an action, which receives its scheduled time as the argument. Actions at or after the
+   * end of the simulation are dropped.
+   */
   void at(Instant at, Consumer<Instant> action) {
     if (at.isBefore(end)) {
       steps.add(new Step(at.truncatedTo(ChronoUnit.SECONDS), scheduledSteps++, action));
@@ -73,7 +76,7 @@ final class Scheduler {
     return list.get((int) (list.size() * Math.pow(random.nextDouble(), 1.5)));
   }
 
-  /** Adds working time. */
+  /** Returns the time at which the given amount of working time has passed since {@code from}. */
   static Instant plusWork(Instant from, Duration work) {
     Instant at = from;
     Duration remaining = work;

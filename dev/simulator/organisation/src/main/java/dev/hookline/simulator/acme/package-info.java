@@ -5,9 +5,9 @@
  * story. {@link dev.hookline.simulator.acme.OrganisationHistory} gives it any size, for tests and
  * benchmarks.
  *
- * <p>A later run of the demo recognizes stored webhooks by their delivery ids. So the demo's
- * history must keep its order of random numbers and of generated ids. {@code AcmeHistoryTest}
- * checks that.
+ * <p>A later run of the demo recognizes stored webhooks by their delivery ids. A change to this
+ * package must therefore keep the order in which the demo's history draws random numbers and
+ * generates ids, which {@code AcmeHistoryTest} checks.
  */
 @NullMarked
 package dev.hookline.simulator.acme;

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A branch that was pushed. */
+/** The state of a pushed branch in a simulated repository. */
 final class Branch {
 
   static final String NO_COMMIT = "0".repeat(40);

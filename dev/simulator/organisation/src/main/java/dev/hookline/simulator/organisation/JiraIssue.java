@@ -6,7 +6,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** An issue in Jira Cloud. */
+/** A simulated issue in Jira Cloud, which sends a webhook for each change. */
 public final class JiraIssue {
 
   private static final DateTimeFormatter TIME =
@@ -90,7 +90,10 @@ public final class JiraIssue {
     return item("status", from.id(), from.label(), to.id(), to.label());
   }
 
-  /** Returns the changelog entry of one field. Jira calls the label {@code toString}. */
+  /**
+   * Returns the changelog entry for one field. Jira puts the display values into {@code fromString}
+   * and {@code toString}.
+   */
   private static Json item(
       String field,
       @Nullable String from,

@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A project in Jira Cloud. */
+/** A simulated project in Jira Cloud, in which issues can be created. */
 public final class JiraProject {
 
   /** The epic of an issue, or the story of a sub-task. */

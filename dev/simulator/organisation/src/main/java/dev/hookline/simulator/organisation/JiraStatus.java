@@ -1,6 +1,6 @@
 package dev.hookline.simulator.organisation;
 
-/** The statuses of the simulated Jira. Three of the four are open, in two categories. */
+/** The workflow statuses of the simulated Jira. All except {@link #DONE} count as open. */
 public enum JiraStatus {
   TO_DO("10000", "To Do", "new"),
 

@@ -5,10 +5,10 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 
-/** A commit, unknown to GitHub until it is pushed. */
+/** A simulated commit, which appears in no webhook until it is pushed. */
 public final class SimulatedCommit {
 
-  /** GitHub shows a commit's time with its author's offset. */
+  /** The format of commit times in push webhooks, which include the author's UTC offset. */
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ssxxx").withZone(ZoneOffset.ofHours(2));
 
@@ -57,8 +57,8 @@ public final class SimulatedCommit {
   }
 
   /**
-   * Returns the commit as a push lists it. {@code distinct} is true only in the commit's first
-   * push.
+   * Marks the commit as pushed, and returns its entry for a push webhook. {@code distinct} is true
+   * only for the commit's first push.
    */
   Json pushed(String repositoryUrl) {
     Json signature = author.signature();

@@ -2,7 +2,7 @@ package dev.hookline.simulator.organisation;
 
 import java.time.Instant;
 
-/** A deployment at GitHub, made by GitHub Actions. */
+/** A simulated GitHub deployment, created by GitHub Actions. */
 public final class SimulatedDeployment {
 
   private final SimulatedRepository repository;

@@ -7,12 +7,13 @@ import java.util.UUID;
 import java.util.function.Consumer;
 
 /**
- * A company with an organisation at GitHub and a Jira. All ids come from counters, so the same
- * calls give the same bytes. Not thread-safe.
+ * A simulated GitHub organisation with a Jira site, which creates users, teams, repositories and
+ * projects. All ids come from counters, so the same calls always produce identical webhooks. Not
+ * thread-safe.
  */
 public final class SimulatedOrganisation {
 
-  /** Needs more than 32 bits, like GitHub's newer ids. */
+  /** The start of the id range. Like GitHub's newer ids, it does not fit into 32 bits. */
   private static final long FIRST_ID = 5_000_000_000L;
 
   /** The largest id of an organisation. */
@@ -23,10 +24,10 @@ public final class SimulatedOrganisation {
   final String name;
   final Json json;
 
-  /** The account that changes teams. */
+  /** The account that appears as the sender of team and membership webhooks. */
   final User owner;
 
-  /** The bot of GitHub Actions, which deploys. */
+  /** The GitHub Actions bot, which creates the deployments. */
   final User actions;
 
   private final Consumer<Webhook> webhooks;
@@ -36,9 +37,10 @@ public final class SimulatedOrganisation {
   /**
    * Creates an organisation without people and repositories.
    *
-   * @param name GitHub's login
-   * @param id from 0 to 10 million; organisations with different ids share no id of any object
-   * @param webhooks gets each webhook when its change is made
+   * @param name the organisation's login at GitHub
+   * @param id a number from 0 to 10 million that selects the id range, so that the objects of
+   *     different organisations never share an id
+   * @param webhooks receives each webhook as it is generated
    */
   public SimulatedOrganisation(String name, long id, Consumer<Webhook> webhooks) {
     this.name = name;
@@ -82,12 +84,18 @@ public final class SimulatedOrganisation {
     return new JiraProject(this, key);
   }
 
-  /** Leaves ids unused, so that later objects differ from those of another run. */
+  /**
+   * Skips this many ids, so that the objects created afterwards have different ids than in another
+   * run.
+   */
   public void skipIds(long count) {
     lastId += count;
   }
 
-  /** Runs an action with ids of a second range, so that all other objects keep their ids. */
+  /**
+   * Runs an action whose new objects take their ids from a separate range, so that it does not
+   * shift the ids of any other objects.
+   */
   public void withSpareIds(Runnable action) {
     long lastRegularId = lastId;
     lastId = lastSpareId;

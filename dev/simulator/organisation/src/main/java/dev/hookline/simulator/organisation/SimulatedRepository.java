@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A repository at GitHub. */
+/** A simulated GitHub repository, whose methods send the webhooks that GitHub would send. */
 public final class SimulatedRepository {
 
   /** The usual name of the default branch. */
@@ -37,12 +37,12 @@ public final class SimulatedRepository {
     return id;
   }
 
-  /** Returns the name without the organisation's. */
+  /** Returns the name without the organisation, such as {@code shop}. */
   public String name() {
     return name;
   }
 
-  /** Returns the name with the organisation's, such as {@code acme/shop}. */
+  /** Returns the name with the organisation, such as {@code acme/shop}. */
   public String fullName() {
     return organisation.name + "/" + name;
   }
@@ -51,15 +51,15 @@ public final class SimulatedRepository {
     return "https://github.com/" + fullName();
   }
 
-  /** Returns the newest commit of the default branch. */
+  /** Returns the SHA of the newest commit on the default branch. */
   public String head() {
     return head(defaultBranch);
   }
 
   /**
-   * Makes a commit, which GitHub learns about when it is pushed.
+   * Creates a commit, which causes no webhook until it is pushed.
    *
-   * @param files at least one
+   * @param files the changed files; at least one
    */
   public SimulatedCommit commit(User author, Instant authoredAt, String... files) {
     return new SimulatedCommit(organisation.nextSha(), author, authoredAt, List.of(files));
@@ -94,7 +94,7 @@ public final class SimulatedRepository {
    * Opens a pull request into the default branch. The first commit's message gives its title and
    * body.
    *
-   * @param commits are pushed first; none if the branch has been pushed
+   * @param commits the commits to push first; may be empty if the branch has already been pushed
    */
   public SimulatedPullRequest pullRequest(
       User author, Instant at, String branch, SimulatedCommit... commits) {
@@ -109,7 +109,7 @@ public final class SimulatedRepository {
   /**
    * Opens a pull request from a pushed branch into any base.
    *
-   * @param message gives the title and the body
+   * @param message the title in its first line, followed by the body
    */
   public SimulatedPullRequest pullRequestInto(
       User author, Instant at, String branch, String base, String message) {
@@ -155,7 +155,7 @@ public final class SimulatedRepository {
     return new SimulatedWorkflowRun(this, who, at, workflow, event, branch);
   }
 
-  /** Publishes a release, about which GitHub sends three events. */
+  /** Publishes a release, for which GitHub sends three webhooks. */
   public void release(User who, Instant at, String tag) {
     String page = url() + "/releases/tag/" + tag;
     Json release =
@@ -183,7 +183,7 @@ public final class SimulatedRepository {
     return branch(branch).head;
   }
 
-  /** Returns the next number. Issues and pull requests share one sequence. */
+  /** Returns the number for a new issue or pull request; both share one sequence. */
   long nextNumber() {
     return ++lastNumber;
   }
@@ -194,7 +194,8 @@ public final class SimulatedRepository {
   }
 
   /**
-   * Sends an event of this repository. Only {@code push} writes the repository's times as numbers.
+   * Sends a webhook for this repository. As at GitHub, the repository's timestamps are epoch
+   * seconds in {@code push} webhooks and strings in all others.
    */
   void send(String eventType, Instant at, User sender, Json body) {
     boolean usesEpochSeconds = eventType.equals("push");

@@ -3,7 +3,9 @@ package dev.hookline.simulator.organisation;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/** A run of a workflow at GitHub Actions. A re-run keeps its id and counts attempts. */
+/**
+ * A simulated GitHub Actions workflow run. A re-run keeps the id and increments the attempt number.
+ */
 public final class SimulatedWorkflowRun {
 
   private final SimulatedRepository repository;
@@ -74,7 +76,7 @@ public final class SimulatedWorkflowRun {
     return repository.url() + "/actions/runs/" + id;
   }
 
-  /** A job of an attempt. The time between queueing and start is its queue time. */
+  /** A job within one attempt of the run. It is queued when it is created. */
   public final class Job {
 
     private final Json job;
@@ -96,7 +98,7 @@ public final class SimulatedWorkflowRun {
       send(at, "in_progress", null);
     }
 
-    /** Ends the job. Jobs and runs have the same conclusions. */
+    /** Completes the job with a conclusion such as {@code success} or {@code failure}. */
     public void complete(Instant at, String conclusion) {
       send(at, "completed", conclusion);
     }

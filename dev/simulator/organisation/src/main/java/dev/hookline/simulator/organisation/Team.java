@@ -2,7 +2,7 @@ package dev.hookline.simulator.organisation;
 
 import java.time.Instant;
 
-/** A team at GitHub. Its webhooks have no time of their own. */
+/** A simulated GitHub team. Its webhooks contain no timestamp. */
 public final class Team {
 
   private final SimulatedOrganisation organisation;
@@ -23,7 +23,7 @@ public final class Team {
     membership("removed", member, at);
   }
 
-  /** Deletes the team. GitHub sends nothing about its members. */
+  /** Deletes the team. As at GitHub, no membership webhooks are sent for its members. */
   public void delete(Instant at) {
     send("team", at, Json.of("action", "deleted"));
   }

@@ -1,6 +1,6 @@
 package dev.hookline.simulator.organisation;
 
-/** A person or a bot, with an account at GitHub and one at Jira. */
+/** A simulated person or bot, with accounts at both GitHub and Jira. */
 public final class User {
 
   private final long id;
@@ -51,7 +51,7 @@ public final class User {
     return jiraJson;
   }
 
-  /** Returns the person as author or committer of a commit. */
+  /** Returns the JSON that identifies this user as the author or committer of a commit. */
   Json signature() {
     String email = id + "+" + login + "@users.noreply.github.com";
     return Json.of("name", login, "email", email, "username", login);

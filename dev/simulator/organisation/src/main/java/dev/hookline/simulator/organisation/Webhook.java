@@ -9,7 +9,7 @@ import java.time.Instant;
  * @param eventType such as {@code pull_request} or {@code jira:issue_created}
  * @param deliveryId a UUID; the same history gives the same ids
  * @param at when the change happened
- * @param body JSON in UTF-8; shared, not copied
+ * @param body JSON in UTF-8; the array is not copied
  */
 public record Webhook(
     String source, String eventType, String deliveryId, Instant at, byte[] body) {}

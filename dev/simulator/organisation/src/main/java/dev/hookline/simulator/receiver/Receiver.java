@@ -23,12 +23,12 @@ public final class Receiver implements AutoCloseable {
       HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
   private volatile Behaviour behaviour = (request, response) -> 200;
 
-  /** A request; its id is the header {@code webhook-id}. */
+  /** A recorded request, whose id is the value of its {@code webhook-id} header. */
   public record Received(String id, String path, Headers headers, String body) {}
 
-  /** Computes the response. May block. */
+  /** Decides how the receiver responds to a request. It may block. */
   public interface Behaviour {
-    /** Returns the status. An exception cuts the connection. */
+    /** Returns the HTTP status. Throwing an exception closes the connection without a response. */
     int respond(Received request, Headers responseHeaders) throws IOException, InterruptedException;
   }
 
@@ -70,7 +70,7 @@ public final class Receiver implements AutoCloseable {
     return List.copyOf(requests);
   }
 
-  /** Returns the first request of each id. */
+  /** Returns the requests without duplicates, keeping the first for each {@code webhook-id}. */
   public List<Received> messages() {
     Set<String> seen = new HashSet<>();
     return requests.stream().filter(request -> seen.add(request.id())).toList();

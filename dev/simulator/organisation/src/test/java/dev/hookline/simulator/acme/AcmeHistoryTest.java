@@ -21,7 +21,10 @@ class AcmeHistoryTest {
   private static final String DIGEST_OF_RELEASE =
       "df2e466ff7467bd07b3554f811bc714b0107e56fdce5faaac8611f67648c677d";
 
-  /** A text of each kind of noise. The first release had no noise. */
+  /**
+   * Strings that identify each kind of webhook from {@link Noise}, which release 0.1.0 did not
+   * generate.
+   */
   private static final List<String> NOISE =
       List.of("pull_request_target", "\"schedule\"", "\"dynamic\"", "hierarchyLevel", "old-shop");
 
@@ -67,7 +70,8 @@ class AcmeHistoryTest {
   }
 
   /**
-   * Returns the type of each webhook up to the end of a day's week, and its time before that end.
+   * Returns the type of each webhook up to the end of the day's week, together with how long before
+   * that end it occurs.
    */
   private static List<String> historyOf(LocalDate day) {
     Instant end = day.with(DayOfWeek.MONDAY).plusWeeks(1).atStartOfDay(ZoneOffset.UTC).toInstant();

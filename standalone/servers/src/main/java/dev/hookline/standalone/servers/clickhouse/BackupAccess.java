@@ -7,12 +7,13 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
- * What the embedded engine may reach for its backups: one folder, or the TCP port of S3.
+ * The access that the sandboxed ClickHouse engine needs for backups, which is either one directory
+ * or the TCP port of an S3 endpoint.
  *
- * @param location an absolute folder, or an http(s) URL
+ * @param location an absolute directory, or an http(s) URL
  */
 record BackupAccess(String location) {
-  /** For name resolution and TLS. */
+  /** The system files that name resolution and TLS need for a connection to S3. */
   private static final List<String> NETWORK_PATHS =
       List.of(
           "/etc/resolv.conf",
@@ -39,8 +40,9 @@ record BackupAccess(String location) {
   }
 
   /**
-   * Restricts the writer's grant to the privilege that lists backups. Unlike a server, the library
-   * does not confine {@code file()} to one folder.
+   * Rewrites the SQL that defines the users, so that the writer's FILE and S3 grants only allow the
+   * reading that is needed to list backups. Unlike a ClickHouse server, the embedded library does
+   * not confine {@code file()} to one directory.
    */
   String restrictGrants(String users) {
     return users.replaceAll(
@@ -48,7 +50,7 @@ record BackupAccess(String location) {
         folder().isPresent() ? "GRANT READ ON FILE" : "GRANT READ ON S3");
   }
 
-  /** Returns the content of the element {@code backups} of config.xml. */
+  /** Returns the content of the {@code backups} element in config.xml. */
   String xml() {
     return folder()
         .map(folder -> folder.toString().replace("&", "&amp;").replace("<", "&lt;"))

@@ -6,9 +6,9 @@ import dev.hookline.standalone.servers.npm.NpmPackage;
 import java.nio.file.Path;
 import java.util.Locale;
 
-/** The file {@code libchdb.so}, ClickHouse's engine as a library. */
+/** Downloads and checks {@code libchdb.so}, which is the ClickHouse engine as a shared library. */
 public final class ChdbLibrary {
-  /** Its size in {@link NpmPackage#CHDB_LINUX_X64}. */
+  /** The expected size of the library in {@link NpmPackage#CHDB_LINUX_X64}. */
   private static final long BYTES = 566_330_096;
 
   private ChdbLibrary() {}
@@ -16,7 +16,7 @@ public final class ChdbLibrary {
   /**
    * Returns the library in the cache directory. Downloads it if it is missing.
    *
-   * @throws MissingPrerequisiteException on another platform than Linux on x64
+   * @throws MissingPrerequisiteException if the platform is not Linux on x64
    */
   public static Path fetch() {
     requirePlatform(System.getProperty("os.name"), System.getProperty("os.arch"));

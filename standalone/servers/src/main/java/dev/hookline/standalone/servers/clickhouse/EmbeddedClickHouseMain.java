@@ -12,13 +12,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * Runs {@code libchdb.so} as a server. The arguments are the library, a directory that contains
- * {@code conf/config.xml}, and the folder or S3 URL for backups.
+ * Runs {@code libchdb.so} as a ClickHouse server. The arguments are the path of the library, a
+ * directory that contains {@code conf/config.xml}, and the directory or S3 URL for backups.
  *
- * <p>The library runs query files like {@code clickhouse local}, and shuts down after the last. The
- * first file runs {@code conf/workloads.sql}, if that exists, and starts the HTTP listener. The
- * library continues after a failed statement, but exits if a file is missing. So the first file
- * ends by creating the second. The third is a pipe, which stays open until SIGTERM.
+ * <p>Like {@code clickhouse local}, the library executes a list of query files and then shuts down,
+ * so it is given three files. The first runs {@code conf/workloads.sql}, if that exists, starts the
+ * HTTP listener, and finally creates the second file. The second file only detects a failed start,
+ * because the library continues after a failed statement but exits if a query file is missing. The
+ * third is a pipe that stays open until SIGTERM, which keeps the server running.
  */
 public final class EmbeddedClickHouseMain {
   private static final long SHUTDOWN_TIMEOUT_SECONDS = 10;
@@ -28,14 +29,23 @@ public final class EmbeddedClickHouseMain {
   private static final int O_RDWR = 0x2;
   private static final int O_NOCTTY = 0x100;
 
-  /** Only the owner may read new files. The folder for backups may be open to all users. */
+  /**
+   * Makes new files readable only by their owner, because the backup directory may be accessible to
+   * other users.
+   */
   private static final int UMASK = 0b000_111_111;
 
-  /** The library lets these functions open any file, whatever the user's grants. */
+  /**
+   * The SQL functions that are disabled because the library lets them open any file, regardless of
+   * the user's grants.
+   */
   private static final List<String> DISABLED_FUNCTIONS =
       List.of("file", "formatRow", "formatRowNoNewline");
 
-  /** What the engine reads outside its directory: time zones, and the machine's CPUs and memory. */
+  /**
+   * The paths outside its own directory that the engine may read, such as time zones and
+   * information about CPUs and memory.
+   */
   private static final List<String> SYSTEM_PATHS =
       List.of(
           "/etc/localtime",
@@ -102,14 +112,15 @@ public final class EmbeddedClickHouseMain {
   }
 
   /**
-   * Gives the library a terminal, which {@code --interactive} needs. In any other mode, a client
-   * that breaks its connection aborts the process (ClickHouse's issue 115666).
+   * Attaches a pseudo-terminal to stdin, which {@code --interactive} requires. That mode is used
+   * because in any other mode a client that drops its connection aborts the process (ClickHouse
+   * issue 115666).
    */
   private static void attachTerminal() {
     if (!redirect(STDIN, "/dev/ptmx")) {
       System.err.println("Cannot open /dev/ptmx: a broken connection can restart ClickHouse.");
     }
-    redirect(STDOUT, "/dev/null"); // the greeting and the prompt; the log is on stderr
+    redirect(STDOUT, "/dev/null"); // discards the greeting and the prompt; the log is on stderr
   }
 
   private static boolean redirect(int descriptor, String device) {
@@ -145,7 +156,10 @@ public final class EmbeddedClickHouseMain {
     chdb.getFunction("chdb_close_conn").invokeVoid(new Object[] {connection});
   }
 
-  /** Disables the unsafe functions, by user-defined functions that hide the built-in ones. */
+  /**
+   * Disables the unsafe built-in functions by shadowing them with user-defined functions that
+   * throw.
+   */
   private static void disableFunctions(Path data) throws IOException {
     Path directory = Files.createDirectories(data.resolve("user_defined"));
     for (String name : DISABLED_FUNCTIONS) {
@@ -155,7 +169,7 @@ public final class EmbeddedClickHouseMain {
     }
   }
 
-  /** Returns the path of the pipe's reading end. */
+  /** Creates a pipe that a shutdown hook closes, and returns the path of its reading end. */
   private static String pipeClosedAtShutdown() throws IOException {
     int[] ends = new int[2];
     if (LIBC.getFunction("pipe").invokeInt(new Object[] {ends}) != 0) {

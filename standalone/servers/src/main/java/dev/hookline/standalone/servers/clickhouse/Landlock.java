@@ -9,7 +9,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.OptionalInt;
 
-/** Linux's sandbox for unprivileged processes, on x64. The constants are from linux/landlock.h. */
+/**
+ * Sandboxes this process with Landlock, the Linux security module that unprivileged processes can
+ * use. It supports only x64, and the constants are from linux/landlock.h.
+ */
 final class Landlock {
   private static final NativeLibrary LIBC = NativeLibrary.getInstance("c");
   private static final Function SYSCALL = LIBC.getFunction("syscall");
@@ -27,20 +30,23 @@ final class Landlock {
   private static final int PR_SET_NO_NEW_PRIVS = 38;
   private static final int O_PATH = 0x200000;
 
-  /** Linux 5.19. Version 1 forbids moving a file to another directory, which ClickHouse does. */
+  /**
+   * The minimum Landlock ABI version (Linux 5.19). Version 1 forbids moving a file to another
+   * directory, which ClickHouse needs to do.
+   */
   private static final int MIN_VERSION = 2;
 
-  /** Linux 6.7. */
+  /** The first Landlock ABI version that can restrict TCP connections (Linux 6.7). */
   private static final int MIN_VERSION_FOR_TCP = 4;
 
   private Landlock() {}
 
   /**
-   * Restricts the calling thread, and the threads that it starts, to the given paths. Also forbids
-   * outgoing TCP connections if the kernel can, except to the given port.
+   * Restricts the calling thread, and the threads that it starts, to the given paths. If the kernel
+   * supports it, outgoing TCP connections are also forbidden, except to the given port.
    *
    * @param readable files and directories; missing ones are ignored
-   * @return false if the kernel does not support it
+   * @return false if the kernel does not support Landlock
    */
   static boolean restrict(List<Path> writable, List<Path> readable, OptionalInt port)
       throws IOException {

@@ -32,8 +32,8 @@ final class UsersXml {
   private UsersXml() {}
 
   /**
-   * Returns the statements for all users, with their placeholders filled. This includes the
-   * migration user, whom an administrator creates on a real server.
+   * Returns the SQL that creates all users, with its placeholders replaced. It includes the
+   * migration user, which an administrator would create on a real server.
    */
   static String statements(String database, Function<Password, String> passwords) {
     String sql =

@@ -18,18 +18,18 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A Debian package, downloaded with the libraries that this machine lacks and unpacked into the
- * cache directory. Nothing is installed.
+ * A Debian package that is downloaded, together with any dependencies that this machine lacks, and
+ * unpacked into the cache directory without being installed.
  *
  * @param name the name of the package and of its program
- * @param remedy what to do if it cannot be downloaded; the end of an error message
+ * @param remedy advice that is appended to the error message if the download fails
  */
 public record DebianPackage(String name, String remedy) {
   private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
   /**
-   * The directory with the package's files, which has the layout of {@code /}. Downloaded if it is
-   * missing.
+   * Returns the directory with the package's files, which is laid out like {@code /}. Downloads the
+   * package if it is not cached.
    *
    * @throws MissingPrerequisiteException if the package cannot be downloaded
    */
@@ -37,7 +37,7 @@ public record DebianPackage(String name, String remedy) {
     return unpacked(cache, progress, Executables::find);
   }
 
-  /** Takes a custom PATH lookup, for tests. */
+  /** Like {@link #unpacked(Path, Consumer)}, with a custom PATH lookup for tests. */
   public Path unpacked(
       Path cache, Consumer<String> progress, Function<String, Optional<Path>> onPath) {
     Path root = directory(cache);
@@ -93,8 +93,9 @@ public record DebianPackage(String name, String remedy) {
   }
 
   /**
-   * Downloads the packages. The system's package lists may be empty or old, and only root can
-   * update them. So a second attempt uses private lists.
+   * Downloads the package and its missing dependencies, and returns the .deb files. If that fails,
+   * it retries with a freshly updated private copy of the package lists, because the system's lists
+   * may be empty or outdated and only root can update them.
    */
   private List<Path> download(String aptGet, Path work, Consumer<String> progress)
       throws IOException {

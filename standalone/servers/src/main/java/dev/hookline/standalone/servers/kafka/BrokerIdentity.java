@@ -16,7 +16,7 @@ record BrokerIdentity(String brokerName, int node, Map<Integer, String> controll
     return new BrokerIdentity("kafka", 1, Map.of());
   }
 
-  /** The values for server.properties. */
+  /** Returns the values for the placeholders in server.properties, given the controller quorum. */
   Map<String, Object> settings(Map<Integer, String> voters) {
     int members = voters.size();
     return Map.of(

@@ -1,12 +1,15 @@
 package dev.hookline.standalone.servers.kafka;
 
-/** The settings for SASL/PLAIN with one user. A password may have only letters and digits. */
+/**
+ * Generates Kafka's SASL/PLAIN settings for a single user. The password may contain only letters
+ * and digits.
+ */
 public final class BrokerLogin {
   static final String USER = "hookline";
 
   private BrokerLogin() {}
 
-  /** Returns the text of a client's properties file. */
+  /** Returns the content of a Kafka client properties file that logs in with this password. */
   public static String clientProperties(String password) {
     return """
         security.protocol=SASL_PLAINTEXT

@@ -26,7 +26,10 @@ final class BrokerProbe {
 
   private BrokerProbe() {}
 
-  /** Whether the broker knows an unfenced broker. The password may be empty. */
+  /**
+   * Returns whether the broker's metadata lists at least one unfenced broker. An empty password
+   * skips the SASL login.
+   */
   static boolean isUnfenced(String host, int port, String password) {
     try (Socket socket = new Socket()) {
       socket.setSoTimeout(READ_TIMEOUT_MILLIS);

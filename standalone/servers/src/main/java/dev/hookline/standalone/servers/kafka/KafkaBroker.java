@@ -40,7 +40,8 @@ public final class KafkaBroker extends ProcessService {
     this.heapMib = options.heapMib;
     this.host = options.host();
     this.port = port;
-    // Brokers with the same directory are one cluster. An id has 22 characters of Base64.
+    // Derive the cluster id, which has 22 Base64 characters, from the data directory, so that
+    // brokers that share the directory form one cluster.
     UUID directoryHash = UUID.nameUUIDFromBytes(directory.root().toString().getBytes(UTF_8));
     this.clusterId = directoryHash.toString().replace("-", "").substring(0, 22);
     this.logDirs = directory.data(name()).resolve("data");
@@ -71,7 +72,7 @@ public final class KafkaBroker extends ProcessService {
   }
 
   /**
-   * Describes a broker.
+   * Returns a builder for a broker.
    *
    * @param lib the directory with Kafka's jars, {@code <dist>/lib/kafka}
    */
@@ -102,7 +103,9 @@ public final class KafkaBroker extends ProcessService {
         START_TIMEOUT);
   }
 
-  /** Prepares an empty data directory. {@link #launch()} does it too. */
+  /**
+   * Formats the broker's storage unless that has been done before. {@link #launch()} also calls it.
+   */
   void formatIfNew() {
     if (Files.exists(logDirs.resolve("meta.properties"))) {
       return;
@@ -140,19 +143,24 @@ public final class KafkaBroker extends ProcessService {
       this.directory = directory;
     }
 
-    /** The port for clients; 0, the default, for a free one, the same at every start. */
+    /**
+     * Sets the port for clients. The default of 0 chooses a free port, which later starts reuse.
+     */
     public Builder port(int chosen) {
       this.port = chosen;
       return this;
     }
 
-    /** Requires a {@link BrokerLogin} on both ports. A proxied broker cannot have a password. */
+    /**
+     * Requires a {@link BrokerLogin} with this password on the client port and the controller port.
+     * It cannot be combined with {@link #proxied}.
+     */
     public Builder password(String required) {
       this.password = required;
       return this;
     }
 
-    /** The heap in MiB; the default is 256. */
+    /** Sets the heap size in MiB; the default is 256. */
     public Builder heapMib(int mib) {
       this.heapMib = mib;
       return this;
@@ -161,8 +169,8 @@ public final class KafkaBroker extends ProcessService {
     /**
      * Adds a listener for clients behind a proxy.
      *
-     * @param listening the broker's port for the proxy
-     * @param advertised the proxy's port, which the broker tells these clients
+     * @param listening the broker's port to which the proxy connects
+     * @param advertised the proxy's port, which the broker advertises to these clients
      */
     public Builder proxied(int listening, int advertised) {
       this.proxiedPort = listening;
@@ -170,7 +178,7 @@ public final class KafkaBroker extends ProcessService {
       return this;
     }
 
-    /** The address of a {@linkplain #proxied proxy} that does not listen on 127.0.0.1. */
+    /** Sets the advertised host of the {@linkplain #proxied proxy}; the default is 127.0.0.1. */
     public Builder proxyHost(String host) {
       this.advertisedHost = host;
       return this;

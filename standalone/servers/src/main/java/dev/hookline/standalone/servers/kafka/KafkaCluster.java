@@ -11,8 +11,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Three Kafka brokers, {@code kafka-1} and up, which are also controllers. The cluster works while
- * a majority runs.
+ * A cluster of three Kafka brokers, {@code kafka-1} to {@code kafka-3}, which are also controllers.
+ * It works as long as a majority of them is running.
  */
 public final class KafkaCluster extends ProcessGroup {
   private static final int SIZE = 3;
@@ -56,7 +56,7 @@ public final class KafkaCluster extends ProcessGroup {
     return cluster;
   }
 
-  /** The broker with this node id, from 1. */
+  /** Returns the broker with this node id; the ids start at 1. */
   public KafkaBroker broker(int node) {
     return brokers.get(node - 1);
   }
@@ -66,13 +66,13 @@ public final class KafkaCluster extends ProcessGroup {
     return "kafka";
   }
 
-  /** Whether a majority runs. */
+  /** Returns whether a majority of the brokers is running. */
   @Override
   public boolean isAlive() {
     return brokers.stream().filter(ManagedService::isAlive).count() > brokers.size() / 2;
   }
 
-  /** The addresses of all brokers. */
+  /** Returns the addresses of all brokers, separated by commas. */
   @Override
   public String endpoint() {
     return brokers.stream().map(KafkaBroker::endpoint).collect(Collectors.joining(","));
@@ -85,6 +85,7 @@ public final class KafkaCluster extends ProcessGroup {
 
   @Override
   protected void prepare() {
-    brokers.parallelStream().forEach(KafkaBroker::formatIfNew); // a JVM for each
+    // parallel, as each call starts a JVM
+    brokers.parallelStream().forEach(KafkaBroker::formatIfNew);
   }
 }

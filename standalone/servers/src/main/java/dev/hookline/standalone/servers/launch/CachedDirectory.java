@@ -15,9 +15,9 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.function.Consumer;
 
-/** A directory in the cache that is downloaded once. */
+/** Downloads a directory into the cache once, safely across threads and processes. */
 public final class CachedDirectory {
-  /** A download takes up to 45 minutes. */
+  /** How long to wait for another process's download, which can take up to 45 minutes. */
   private static final Duration LOCK_TIMEOUT = Duration.ofMinutes(50);
 
   private CachedDirectory() {}
@@ -33,8 +33,9 @@ public final class CachedDirectory {
   }
 
   /**
-   * Returns the directory, and downloads it if it is missing. A directory that exists is complete.
-   * Only one download per OS user runs at a time; other threads and processes wait for it.
+   * Returns the directory, and downloads it if it is missing. The download is moved into place
+   * atomically, so an existing directory is always complete. Only one download per OS user runs at
+   * a time; other threads and processes wait for it.
    *
    * @throws StandaloneException if the download fails
    */

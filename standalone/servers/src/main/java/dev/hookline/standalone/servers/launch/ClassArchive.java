@@ -17,20 +17,28 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
- * A class data sharing archive for a directory of jars. It halves the CPU time of a JVM's start.
+ * Manages a class data sharing (CDS) archive for a directory of jars, which halves the CPU time of
+ * a JVM's start.
  *
- * <p>The first processes record the classes that they load. One later start makes the archive,
- * which takes some seconds. If that fails, or the archive does not fit, processes start without it.
+ * <p>The first processes record which classes they load, and a later start builds the archive from
+ * these lists, which takes a few seconds. If that fails, or the archive does not match the JVM,
+ * processes start without it.
  */
 final class ClassArchive {
-  /** After this time the first processes have loaded most of their classes. */
+  /**
+   * How long after the first start new processes still record their classes. By then the first
+   * processes have loaded most of theirs.
+   */
   private static final Duration RECORDING = Duration.ofSeconds(20);
 
   private static final Duration DUMP_TIMEOUT = Duration.ofMinutes(2);
 
   private ClassArchive() {}
 
-  /** The options for the next JVM on these jars; none unless HOOKLINE_CLASS_ARCHIVES is set. */
+  /**
+   * Returns the JVM options with which the next process on these jars records its classes or uses
+   * the archive. Returns none unless {@code HOOKLINE_CLASS_ARCHIVES} is set.
+   */
   static List<String> options(Path lib) {
     String archives = System.getenv().getOrDefault("HOOKLINE_CLASS_ARCHIVES", "");
     try {
@@ -58,7 +66,10 @@ final class ClassArchive {
     return Files.exists(archive) ? List.of("-XX:SharedArchiveFile=" + archive) : List.of();
   }
 
-  /** Names an archive after the JVM and the jars, because it is valid only for these. */
+  /**
+   * Returns an archive name that depends on the Java version and the jars, because an archive is
+   * valid only for the ones that it was built from.
+   */
   private static String name(Path lib) throws IOException {
     StringBuilder inputs = new StringBuilder(Runtime.version().toString());
     for (Path jar : files(lib, ".jar")) {

@@ -12,11 +12,11 @@ import java.util.Map;
 /**
  * The result of a command that has exited.
  *
- * @param text what it printed
+ * @param text the command's stdout and stderr
  */
 public record CommandOutput(int exitCode, String text) {
   /**
-   * Runs a command.
+   * Runs a command and waits for it to exit.
    *
    * @param directory its working directory
    * @throws StandaloneException if it cannot be started or does not end within the timeout

@@ -13,17 +13,19 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * A component that runs in a JVM of its own, from a directory with jars. log4j2.properties limits
- * the size of its log.
+ * Launches a component in its own JVM, with a directory of jars as the class path. The component's
+ * log is rotated by log4j2.properties.
  *
- * @param name used in the names of its files
+ * @param name the component's name, which is used for its log and pid files
  * @param lib the directory with the jars
- * @param directory holds its logs
- * @param home the working directory
+ * @param directory the data directory, which holds the logs
+ * @param home the working directory of the process
  */
 public record JavaServer(String name, Path lib, DataDirectory directory, Path home) {
 
   /**
+   * Checks that the component has been built.
+   *
    * @throws StandaloneException if the directory holds no jars
    */
   public JavaServer {
@@ -56,7 +58,10 @@ public record JavaServer(String name, Path lib, DataDirectory directory, Path ho
     return run(command, environment);
   }
 
-  /** Adds the options that the JVM of every component has, such as its class path and its log. */
+  /**
+   * Returns the given JVM options followed by those that every component needs, such as its class
+   * path and its logging configuration.
+   */
   public List<String> jvmOptions(List<String> jvmArgs) {
     Path log4j = Template.write("log4j2.properties", Map.of(), home.resolve("log4j2.properties"));
     List<String> options = new ArrayList<>(jvmArgs);
@@ -69,7 +74,10 @@ public record JavaServer(String name, Path lib, DataDirectory directory, Path ho
     return options;
   }
 
-  /** As {@link #start}, by a command that starts the JVM with {@link #jvmOptions}. */
+  /**
+   * Like {@link #start}, but runs a custom command, which must itself start the JVM with {@link
+   * #jvmOptions}.
+   */
   public ChildProcess run(List<String> command, Map<String, String> environment) {
     return ChildProcess.builder(name, directory.host(name).command(command))
         .environment(environment)

@@ -10,7 +10,9 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Configuration files in the resources, with placeholders {@code {{name}}}. */
+/**
+ * Renders configuration files from resources that contain placeholders such as {@code {{name}}}.
+ */
 public final class Template {
   private static final Pattern PLACEHOLDER = Pattern.compile("\\{\\{(\\w+)}}");
   private static final String ROOT = "/dev/hookline/standalone/servers/";
@@ -35,9 +37,9 @@ public final class Template {
   }
 
   /**
-   * Fills every placeholder of a resource.
+   * Returns the text of a resource with all placeholders replaced.
    *
-   * @param values by the placeholder's name
+   * @param values the values, keyed by the placeholder's name
    * @throws IllegalArgumentException if a placeholder has no value
    */
   public static String render(String resource, Map<String, ?> values) {

@@ -53,21 +53,24 @@ public record NpmPackage(String name, String version, String integrity, String p
     }
   }
 
-  /** A whole package. */
+  /** Describes a package that is unpacked completely. */
   public NpmPackage(String name, String version, String integrity) {
     this(name, version, integrity, "");
   }
 
-  /** The package's directory in the user's cache, downloaded if it is missing. */
+  /**
+   * Returns the package's directory in the user's cache, and downloads the package if it is
+   * missing.
+   */
   public Path fetch() {
     return fetch(CacheDirectory.path(), System.err::println);
   }
 
   /**
-   * The package's directory, downloaded if it is missing.
+   * Returns the package's directory, and downloads the package if it is missing.
    *
    * @param cache the cache directory, created if missing
-   * @throws StandaloneException if npm fails, or the package has another checksum
+   * @throws StandaloneException if npm fails, or the package has the wrong checksum
    * @throws dev.hookline.standalone.servers.MissingPrerequisiteException if npm is needed and
    *     missing
    */
@@ -101,7 +104,8 @@ public record NpmPackage(String name, String version, String integrity, String p
 
   /** Downloads the tarball. Retries once, because a registry may fail briefly. */
   private Path pack(Path npm, Path work, Consumer<String> progress) throws IOException {
-    // npm's own cache would keep a second copy, and needs a home that the user may write to.
+    // Use a temporary npm cache, because the default one would keep a second copy and needs a
+    // writable home directory.
     String cache = "--cache=" + work.resolve("npm-cache");
     List<String> pack =
         List.of(npm.toString(), "pack", id(), "--loglevel=error", "--ignore-scripts", cache);
@@ -145,8 +149,8 @@ public record NpmPackage(String name, String version, String integrity, String p
   }
 
   /**
-   * Returns the package's directory. Its name contains a part of the checksum, so no other content
-   * can use it.
+   * Returns the package's directory in the cache. The name includes part of the checksum, so that
+   * different content never shares a directory.
    */
   private Path directory(Path cache) {
     String plainName = name.replace("@", "").replace('/', '-');

@@ -17,7 +17,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * The programs of PostgreSQL: from the installed Debian package, the PATH, or a download.
+ * The location of PostgreSQL's executables, which come from the installed Debian package, the PATH,
+ * or a download.
  *
  * @param root {@code /}, or the directory of the unpacked package
  * @param bin the directory of the programs
@@ -27,7 +28,10 @@ record PostgresProgram(Path root, Path bin) {
       new DebianPackage("postgresql", "install PostgreSQL, with postgres on the PATH");
   private static final Path SYSTEM = Path.of("/");
 
-  /** The user nobody. PostgreSQL refuses to run as root. */
+  /**
+   * The uid of {@code nobody}. PostgreSQL is run as this user if we are root, because it refuses to
+   * run as root.
+   */
   private static final int USER = 65_534;
 
   private static final int CAP_DAC_READ_SEARCH = 1 << 2;
@@ -36,7 +40,7 @@ record PostgresProgram(Path root, Path bin) {
     return find(SYSTEM, cache, progress, Executables::find);
   }
 
-  /** Takes a custom root directory and PATH lookup, for tests. */
+  /** Finds or downloads PostgreSQL, with a custom root directory and PATH lookup for tests. */
   static PostgresProgram find(
       Path system, Path cache, Consumer<String> progress, Function<String, Optional<Path>> onPath)
       throws IOException {
@@ -44,7 +48,8 @@ record PostgresProgram(Path root, Path bin) {
     if (installed.isPresent()) {
       return installed.get();
     }
-    // An earlier download may have written data, which another major version cannot read.
+    // Prefer an earlier download to the PATH, because a different major version could not read the
+    // data that it wrote.
     Optional<Path> server = onPath.apply("postgres");
     if (server.isPresent() && !Files.exists(PACKAGE.directory(cache))) {
       return new PostgresProgram(SYSTEM, server.get().toRealPath().getParent());
@@ -87,7 +92,7 @@ record PostgresProgram(Path root, Path bin) {
   List<String> launcher(Path data) throws IOException {
     List<String> command = new ArrayList<>();
     if (isRoot()) {
-      // A change of the user clears the parent-death signal.
+      // Set the parent-death signal again, because changing the user clears it.
       command.addAll(
           List.of(
               "setpriv",
@@ -97,8 +102,8 @@ record PostgresProgram(Path root, Path bin) {
               "--pdeathsig=KILL"));
     }
     if (isRoot() && !(isOpenToAll(data) && isOpenToAll(bin))) {
-      // Checkout and cache may be in root's home. Containers usually have only the wider of the two
-      // capabilities.
+      // The checkout and the cache may be in root's home directory, which the user nobody cannot
+      // enter without a capability. Containers usually have only the broader dac_override.
       String capability = mayGrantReading() ? "+dac_read_search" : "+dac_override";
       command.addAll(
           List.of(

@@ -27,8 +27,8 @@ public final class PostgresServer extends ProcessService {
   private static final String NAME = "postgres";
 
   /**
-   * Creates the database. The directory is renamed last, so a killed start leaves no partial
-   * database.
+   * A shell script that creates the database. It renames the directory into place as its last step,
+   * so that a killed start leaves no partial database.
    */
   private static final String CREATE =
       """
@@ -38,7 +38,10 @@ public final class PostgresServer extends ProcessService {
       mv new data
       """;
 
-  /** Sets the password. It is read from a file, because other users can see a command line. */
+  /**
+   * A shell script that sets the password. It reads the statement from a file, because other users
+   * can see command lines.
+   */
   private static final String SET_PASSWORD =
       """
       "$0/postgres" --single -D data -c exit_on_error=on -c password_encryption=scram-sha-256 \\
@@ -63,8 +66,8 @@ public final class PostgresServer extends ProcessService {
   /**
    * Starts a server and waits until it accepts connections.
    *
-   * @param port 0 for a free one, the same at every start
-   * @param password replaces that of the last start; empty for none
+   * @param port 0 to choose a free port, which later starts reuse
+   * @param password replaces the previous password; empty for no authentication
    */
   public static PostgresServer start(
       DataDirectory directory, int port, String password, Consumer<String> progress) {
@@ -104,7 +107,8 @@ public final class PostgresServer extends ProcessService {
   }
 
   /**
-   * Runs a shell script in the server's directory. Its argument 0 is the directory of the programs.
+   * Runs a shell script in the server's directory, with the directory of PostgreSQL's executables
+   * as {@code $0} and the argument as {@code $1}.
    */
   private void runScript(String purpose, String script, String argument) {
     Path home = directory.data(name());
@@ -120,7 +124,7 @@ public final class PostgresServer extends ProcessService {
     return Stream.concat(launcher.stream(), Stream.of(program)).toList();
   }
 
-  /** The URL of the server on a port. */
+  /** Returns the URL of the {@code hookline} database for a server on this port. */
   public static String url(int port) {
     return "postgresql://127.0.0.1:" + port + "/hookline";
   }
@@ -134,14 +138,16 @@ public final class PostgresServer extends ProcessService {
   }
 
   private void cleanUpAfterLastServer() {
-    // The children of a killed server end by themselves. Until then a new server refuses to start.
+    // Wait for the child processes of a killed server to exit, because a new server refuses to
+    // start while they exist.
     String cluster = cluster();
     BoundedWait.until(
         "the processes of the last PostgreSQL to end",
         START_TIMEOUT,
         () -> ProcessHandle.allProcesses().noneMatch(process -> belongsTo(process, cluster)));
     try {
-      // Its process id may be that of a zombie, or of another program by now.
+      // Delete the stale pid file, whose process id may now belong to a zombie or to another
+      // program.
       Files.deleteIfExists(data().resolve("postmaster.pid"));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -169,7 +175,10 @@ public final class PostgresServer extends ProcessService {
         .start();
   }
 
-  /** Looks for the cluster's name in a process's title, where each process of the server has it. */
+  /**
+   * Returns whether a process belongs to this server. PostgreSQL puts the cluster name into the
+   * title of each of its processes.
+   */
   private static boolean belongsTo(ProcessHandle process, String cluster) {
     try {
       return Files.readString(

@@ -15,12 +15,13 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A process that the kernel kills when this JVM ends, however it ends. Its output goes to a log
- * file.
+ * A child process that the kernel kills when this JVM exits for any reason. Its output goes to a
+ * log file.
  *
- * <p>{@code setpriv --pdeathsig KILL} sets this up and then becomes the command itself, so {@link
- * #pid()} is the command's. It does not apply to the command's own children. The process has its
- * own session: Ctrl-C in a terminal only reaches this JVM, which then stops its processes in order.
+ * <p>The process is started through {@code setpriv --pdeathsig KILL}, which execs the command, so
+ * {@link #pid()} is the command's own id. The signal does not reach the command's children. The
+ * process runs in its own session, so Ctrl-C in a terminal reaches only this JVM, which can then
+ * stop its processes in order.
  */
 public final class ChildProcess implements AutoCloseable {
   private static final Duration TERM_TIMEOUT = Duration.ofSeconds(20);
@@ -46,7 +47,7 @@ public final class ChildProcess implements AutoCloseable {
   }
 
   /**
-   * Describes a process.
+   * Returns a builder for a process.
    *
    * @param name the process's name in error messages, such as {@code kafka}
    * @param command the program and its arguments
@@ -60,7 +61,7 @@ public final class ChildProcess implements AutoCloseable {
     return process.pid();
   }
 
-  /** Whether the process exists; it may be stopped. */
+  /** Returns whether the process is running or paused. */
   public boolean isAlive() {
     return process.isAlive();
   }
@@ -69,7 +70,10 @@ public final class ChildProcess implements AutoCloseable {
     return options.log;
   }
 
-  /** The end of the output, and of the process's own log if it has one, for an error. */
+  /**
+   * Returns the last lines of the process's output, and of its own log file if it has one, for use
+   * in an error message.
+   */
   public String logTail() {
     String output = LogExcerpt.of(options.log, logStart);
     return options.ownLog == null || !Files.exists(options.ownLog)
@@ -78,7 +82,7 @@ public final class ChildProcess implements AutoCloseable {
   }
 
   /**
-   * Sends a signal. Does nothing after the end of the process.
+   * Sends a signal. Does nothing if the process has exited.
    *
    * @throws StandaloneException if the signal cannot be sent
    */
@@ -120,7 +124,7 @@ public final class ChildProcess implements AutoCloseable {
     }
   }
 
-  /** Waits for the end of the process; false if the timeout passes first. */
+  /** Waits for the process to exit, and returns false if the timeout passes first. */
   public boolean awaitExit(Duration timeout) {
     try {
       return process.waitFor(timeout.toNanos(), TimeUnit.NANOSECONDS);
@@ -139,7 +143,10 @@ public final class ChildProcess implements AutoCloseable {
     return process.exitValue();
   }
 
-  /** Sends SIGTERM, waits up to 20 s, then sends SIGKILL. A stopped process is continued. */
+  /**
+   * Sends SIGTERM, waits up to 20 s, and then sends SIGKILL. A paused process is resumed so that it
+   * can handle the signal.
+   */
   @Override
   public void close() {
     close(TERM_TIMEOUT);
@@ -155,7 +162,10 @@ public final class ChildProcess implements AutoCloseable {
     deletePidFile();
   }
 
-  /** Quotes the line of the log that explains most. The cause has the log's whole tail. */
+  /**
+   * Returns an exception whose message quotes the most relevant line of the log, and whose cause
+   * contains the whole tail of the log.
+   */
   private StandaloneException failed(String problem) {
     String tail = logTail();
     return new StandaloneException(
@@ -193,7 +203,7 @@ public final class ChildProcess implements AutoCloseable {
       Process shell = ProcessStarter.start(kill);
       boolean sent = shell.waitFor(10, TimeUnit.SECONDS) && shell.exitValue() == 0;
       shell.destroyForcibly();
-      // It fails if the process has just ended, which the JVM may notice later.
+      // kill also fails if the process has just exited, which the JVM may notice with a delay.
       if (!sent && !process.waitFor(5, TimeUnit.SECONDS)) {
         throw failed("did not get the signal " + signal);
       }
@@ -231,13 +241,13 @@ public final class ChildProcess implements AutoCloseable {
       return this;
     }
 
-    /** The file for stdout and stderr, which are appended. Required. */
+    /** Sets the file to which stdout and stderr are appended. Required. */
     public Builder log(Path file) {
       this.log = file;
       return this;
     }
 
-    /** The log that the process writes by itself, for errors. */
+    /** Sets the log file that the process writes itself, so that error messages can quote it. */
     public Builder ownLog(Path file) {
       this.ownLog = file;
       return this;
@@ -274,7 +284,8 @@ public final class ChildProcess implements AutoCloseable {
           Files.createDirectories(workingDirectory);
           builder.directory(workingDirectory.toFile());
         } else {
-          // No JVM starts in a deleted directory, and a stack outlives the one that `up` ran in.
+          // Fall back to "/", because a JVM cannot start in a deleted directory, and the directory
+          // that `up` ran in may be deleted while the stack runs.
           File current = new File(System.getProperty("user.dir"));
           builder.directory(
               current.isDirectory() && current.canExecute() ? current : new File("/"));
@@ -290,7 +301,10 @@ public final class ChildProcess implements AutoCloseable {
       }
     }
 
-    /** Kills the child if this fails, as on a full disk: it would keep its ports from a retry. */
+    /**
+     * Writes the pid file. If that fails, for example on a full disk, it kills the child, which
+     * would otherwise hold the ports that a retry needs.
+     */
     private static void writePidFile(ChildProcess child, Path file) throws IOException {
       try {
         Files.createDirectories(file.toAbsolutePath().getParent());

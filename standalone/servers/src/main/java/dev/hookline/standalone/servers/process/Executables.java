@@ -11,15 +11,15 @@ import java.util.stream.Stream;
 public final class Executables {
   private Executables() {}
 
-  /** The program's file; empty if it is not on the PATH. */
+  /** Returns the path of the program, or empty if it is not on the PATH. */
   public static Optional<Path> find(String program) {
     return find(program, System.getenv().getOrDefault("PATH", ""));
   }
 
   /**
-   * The program's file.
+   * Returns the path of the program.
    *
-   * @param remedy what to do if it is missing; the end of the error message
+   * @param remedy advice that is appended to the error message if the program is missing
    * @throws MissingPrerequisiteException if it is not on the PATH
    */
   public static Path require(String program, String remedy) {

@@ -5,19 +5,23 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** How the Java processes of a local stack are started. */
+/** Builds the command lines and JVM options for the Java processes of a local stack. */
 public final class Jvm {
-  /** The program that runs this process. */
+  /** The {@code java} executable of this JVM. */
   public static final Path JAVA = Path.of(System.getProperty("java.home"), "bin", "java");
 
   /**
-   * Options for a quick start. Without the optimizing compiler a start takes half the CPU time, but
-   * a heavy load takes more. Bytecode verification would add a sixth to the start.
+   * JVM options for a fast start. Disabling the optimizing compiler halves the CPU time of the
+   * start, at the cost of more CPU under heavy load. Bytecode verification would make the start a
+   * sixth slower.
    */
   private static final String QUICK_START =
       "-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote";
 
-  /** The options that every process needs, also a supervisor. The launcher repeats them. */
+  /**
+   * The JVM options that every process needs, including the supervisor. The launcher script has a
+   * copy of this list.
+   */
   public static final List<String> REQUIRED_OPTIONS =
       List.of(
           "-XX:-UseBASE64Intrinsics", // CVE-2026-114938, before Java 17.0.21.1
@@ -30,7 +34,7 @@ public final class Jvm {
 
   private Jvm() {}
 
-  /** Returns {@link #JAVA}. If an update has removed its folder, returns the PATH's Java. */
+  /** Returns {@link #JAVA}, or the {@code java} on the PATH if an update has removed that file. */
   public static Path installedJava() {
     return Files.isExecutable(JAVA)
         ? JAVA
@@ -39,8 +43,8 @@ public final class Jvm {
   }
 
   /**
-   * The options of every process. HOOKLINE_JVM_OPTIONS replaces the quick-start options. The
-   * launcher sets that variable for {@code up}.
+   * Returns the JVM options that all of the stack's processes share. {@code HOOKLINE_JVM_OPTIONS},
+   * which the launcher script sets for {@code up}, replaces the options for a fast start.
    */
   public static List<String> options() {
     List<String> options =

@@ -10,7 +10,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The end of a log file, for error messages. */
+/** Reads the end of a log file for use in error messages. */
 final class LogExcerpt {
   private static final int MAX_BYTES = 16 * 1024;
   private static final int MAX_LINES = 30;
@@ -18,9 +18,10 @@ final class LogExcerpt {
   private LogExcerpt() {}
 
   /**
-   * The last 30 lines or 16 KiB. If the file cannot be read, a text that says so.
+   * Returns the last 30 lines of a log, but at most 16 KiB. If the file cannot be read, it returns
+   * a note saying so.
    *
-   * @param from where to start; what comes before is from an earlier process
+   * @param from the byte offset at which this process's output begins
    */
   static String of(Path log, long from) {
     try (RandomAccessFile file = new RandomAccessFile(log.toFile(), "r")) {
@@ -37,8 +38,9 @@ final class LogExcerpt {
   }
 
   /**
-   * Returns the last line that {@code cannot start: } marks, from that mark on, or else the last
-   * line outside a stack trace. The job marks its error, because Flink logs its shutdown after it.
+   * Returns the line of a log excerpt that best explains a failure. That is the last message that
+   * begins with {@code cannot start: }, or else the last line that is not part of a stack trace.
+   * The job uses that prefix because Flink logs its shutdown after the actual error.
    */
   static Optional<String> explanation(String excerpt) {
     Matcher marked = Pattern.compile("cannot start: .*").matcher(excerpt);

@@ -7,8 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A service of several processes that need each other. Its methods apply to all of them; {@link
- * #pid()} and {@link #log()} refer to the first process. Its factory method calls {@link #begin()}.
+ * A service that consists of several interdependent processes. Its methods apply to all of them,
+ * except that {@link #pid()} and {@link #log()} refer to the first process. A subclass's factory
+ * method must call {@link #begin()}.
  */
 public abstract class ProcessGroup implements ManagedService {
   /** The processes, in the order of their start. */

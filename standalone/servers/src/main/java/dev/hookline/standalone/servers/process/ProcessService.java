@@ -5,9 +5,15 @@ import dev.hookline.standalone.servers.process.ChildProcess.Signal;
 import java.nio.file.Path;
 import java.time.Duration;
 
-/** A service that is one process. Its factory method calls {@link #begin()}. */
+/**
+ * A service that consists of a single process. A subclass's factory method must call {@link
+ * #begin()}.
+ */
 public abstract class ProcessService implements ManagedService {
-  /** Allows for an overloaded machine. If the process exits, its start fails at once. */
+  /**
+   * How long a process may take to become ready. It is generous to allow for an overloaded machine;
+   * a process that exits fails its start immediately.
+   */
   public static final Duration START_TIMEOUT = Duration.ofMinutes(8);
 
   private final String name;

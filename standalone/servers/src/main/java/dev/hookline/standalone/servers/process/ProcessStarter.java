@@ -10,8 +10,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Starts child processes on a thread that lives as long as the JVM. The kernel kills a child when
- * the <em>thread</em> that started it ends.
+ * Starts child processes from a thread that lives as long as the JVM. This is necessary because the
+ * parent-death signal is sent when the <em>thread</em> that started the child ends.
  */
 final class ProcessStarter {
   private static final Duration TIMEOUT = Duration.ofMinutes(3);

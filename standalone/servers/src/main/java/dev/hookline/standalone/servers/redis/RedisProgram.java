@@ -9,10 +9,10 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * The server to run: the installed Redis or Valkey, or else a downloaded Debian package.
+ * The Redis executable to run, which is an installed Redis or Valkey, or else one from a downloaded
+ * Debian package.
  *
- * @param executable the program
- * @param environment variables that it needs
+ * @param environment the environment variables that the executable needs
  */
 record RedisProgram(Path executable, Map<String, String> environment) {
   private static final String PROGRAM = "redis-server";

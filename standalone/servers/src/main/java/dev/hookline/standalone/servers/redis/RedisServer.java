@@ -22,7 +22,7 @@ import java.util.function.Consumer;
 
 /**
  * A Redis server without persistence: {@link #kill()} and {@link #restart()} lose all keys. When
- * its memory is full, it evicts the least recently used claims.
+ * its memory is full, it evicts the least recently used keys.
  */
 public final class RedisServer extends ProcessService {
   private static final int PING_TIMEOUT_MILLIS = 1_000;
@@ -58,7 +58,10 @@ public final class RedisServer extends ProcessService {
             directory.data(name()).resolve("redis.conf"));
   }
 
-  /** Finds or downloads redis-server, and returns the error if that fails. */
+  /**
+   * Finds or downloads redis-server. Returns the reason if that fails, and empty if Redis is
+   * available.
+   */
   public static Optional<String> unavailableReason(Consumer<String> progress) {
     try {
       RedisProgram.find(CacheDirectory.path(), progress, Executables::find);
@@ -76,7 +79,7 @@ public final class RedisServer extends ProcessService {
   /**
    * Starts a server and waits until it responds.
    *
-   * @param port the port on 127.0.0.1; 0 for a free one, the same at every start
+   * @param port the port on 127.0.0.1; 0 to choose a free port, which later starts reuse
    * @param password empty for none
    * @throws dev.hookline.standalone.servers.MissingPrerequisiteException if there is no
    *     redis-server and it cannot be downloaded

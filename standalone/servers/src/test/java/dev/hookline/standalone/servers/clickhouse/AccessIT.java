@@ -23,7 +23,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the users can and cannot do on the engine, configured as {@code hookline up} does. */
+/**
+ * Tests what each ClickHouse user can and cannot do on the embedded engine, configured as by {@code
+ * hookline up}.
+ */
 class AccessIT {
   private static final String CONSTRAINT_VIOLATION = "(SETTING_CONSTRAINT_VIOLATION)";
   private static final String ACCESS_DENIED = "(ACCESS_DENIED)";
@@ -136,7 +139,7 @@ class AccessIT {
     assertThat(writer.ok("SELECT count() FROM hookline.notes")).isEqualTo("1");
   }
 
-  /** The file is in the data directory, where the sandbox does not protect it. */
+  /** The file is inside the engine's data directory, so the sandbox does not protect it. */
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',

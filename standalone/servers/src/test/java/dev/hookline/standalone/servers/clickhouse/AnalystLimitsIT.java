@@ -14,7 +14,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Twenty greedy queries of the analyst at once, each of which resets its limits. */
+/**
+ * Tests the analyst's limits with twenty expensive concurrent queries, each of which tries to reset
+ * them.
+ */
 class AnalystLimitsIT {
 
   private static final Duration TIMEOUT = Duration.ofMinutes(2);

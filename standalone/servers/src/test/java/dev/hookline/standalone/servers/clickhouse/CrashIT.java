@@ -27,7 +27,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What holds if the process or a client dies, or the process is started twice. */
+/** Tests the embedded engine when its process or a client dies, and when it is started twice. */
 class CrashIT {
   private static final int ROWS_PER_BLOCK = 500;
   private static final int WRITERS = 3;
@@ -146,7 +146,7 @@ class CrashIT {
       }
       assertThat(writer.ok("SELECT 1")).isEqualTo("1");
     }
-    // An abort takes a moment.
+    // Wait a moment, because an abort of the engine would not be immediate.
     assertThat(writer.ok("SELECT sleep(1)")).isEqualTo("0");
   }
 
@@ -156,7 +156,8 @@ class CrashIT {
     try (var other = new ServerSocket(server.port(), 1, InetAddress.getLoopbackAddress())) {
       assertThatThrownBy(server::restart)
           .hasMessageContainingAll("ended with exit code 1", server.log().toString());
-      // The engine logs in the background. Its stack trace may push this out of the message's tail.
+      // Check the log file, because the engine logs asynchronously and its stack trace may push
+      // this line out of the excerpt in the exception.
       assertThat(server.log())
           .content(StandardCharsets.ISO_8859_1)
           .contains("already in use: 127.0.0.1:" + other.getLocalPort());
@@ -189,7 +190,7 @@ class CrashIT {
         .collect(Collectors.toSet());
   }
 
-  /** False when the outcome is unknown. */
+  /** Inserts a block, and returns whether the insert was acknowledged. */
   private boolean insert(int block) {
     return insert(block, "block-" + block);
   }

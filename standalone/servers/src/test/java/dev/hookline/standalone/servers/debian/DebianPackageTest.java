@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 class DebianPackageTest {
   @TempDir Path cache;
 
-  /** Two updates of apt's lists at once: the second ends with an error. */
+  /** If two threads updated apt's package lists at the same time, the second would fail. */
   @Test
   void severalThreadsShareOneDownload() throws Exception {
     Function<String, Optional<Path>> tools =
@@ -51,7 +51,7 @@ class DebianPackageTest {
     assertThat(progress.stream().filter(line -> line.startsWith("downloading"))).hasSize(1);
   }
 
-  /** The lists name a file that the mirror has replaced, until they are updated. */
+  /** Until they are updated, the package lists refer to a file that the mirror has replaced. */
   @Test
   void afterADownloadThatFailsTheListsAreUpdatedAndItIsTriedOnceMore() throws IOException {
     Path apt =
@@ -100,7 +100,10 @@ class DebianPackageTest {
     return new DebianPackage("program", "install program");
   }
 
-  /** What is "unpacked" is the package's file itself. */
+  /**
+   * Returns a PATH lookup with the given apt-get, and a fake dpkg that just copies the package
+   * file.
+   */
   private Function<String, Optional<Path>> tools(Path apt) throws IOException {
     Path dpkg = script("cp \"$2\" \"$3\"");
     return tool -> Optional.of(tool.equals("dpkg") ? dpkg : apt);

@@ -26,7 +26,7 @@ class NpmPackageTest {
   @TempDir Path cache;
   @TempDir Path tools;
 
-  /** A package that {@code cp} can "download". */
+  /** A small package, which a fake npm "downloads" with {@code cp}. */
   private NpmPackage small;
 
   private String copy;
@@ -47,7 +47,7 @@ class NpmPackageTest {
     copy = "cp \"" + tarball + "\" .\n";
   }
 
-  /** With the user's cache: only the first run on a machine uses the network. */
+  /** This test uses the user's cache, so only its first run on a machine needs the network. */
   @Test
   void fetchesAPackageWithTheNpmClient() {
     Path directory = NpmPackage.OCTOKIT_WEBHOOKS_EXAMPLES.fetch();

@@ -211,7 +211,7 @@ class ChildProcessTest {
     assertThat(Files.readString(directory.resolve("java.log"))).contains("Runtime Environment");
   }
 
-  /** Renames the folder of its Java, and starts another JVM. */
+  /** Renames its own Java installation, as an update would, and then starts another JVM. */
   static final class UpdatedMain {
     private UpdatedMain() {}
 

@@ -123,7 +123,7 @@ class RedisServerIT {
         .hasMessageNotContaining("\n");
   }
 
-  /** Waits longer for a slow server than by default. */
+  /** Returns a client with a long timeout, to allow for a slow machine. */
   private static RedisClient client(RedisServer redis) {
     URI url = URI.create(redis.url());
     return RedisClient.builder()
