@@ -115,8 +115,8 @@
     <echarts.sha256>681aff88cc1038c3fa941a3a53d1b177a52250b05335efc607d6105ae13be481</echarts.sha256>
     <lz4.version>1.17.1</lz4.version>
     <snappy.version>1.1.10.13</snappy.version>
-    <!-- only what the benchmarks compare with and measure by -->
-    <flink.connector.jdbc.version>4.1.0-2.2</flink.connector.jdbc.version>
+    <!-- Only the benchmarks use it. 4.1 brings in OpenLineage, whose Micrometer conflicts with ours. -->
+    <flink.connector.jdbc.version>4.0.0-2.0</flink.connector.jdbc.version>
 
     <junit.version>5.14.5</junit.version>
     <!-- 1.10 prints unrelated messages into the output of the tests. -->
