@@ -60,12 +60,12 @@ final class DeliverySource {
   }
 
   /** Creates a delivery for each example payload that a {@link CliPlugin} provides. */
-  List<OutgoingDelivery> examples() {
+  List<OutgoingDelivery> examples(List<CliPlugin> plugins) {
     if (!provider.name().equals(GitHubProvider.NAME)) {
       throw HooklineException.error("--examples are GitHub's: use --source github");
     }
     List<GitHubExample> examples =
-        CliPlugin.all().stream().flatMap(plugin -> plugin.gitHubExamples().stream()).toList();
+        plugins.stream().flatMap(plugin -> plugin.gitHubExamples().stream()).toList();
     if (examples.isEmpty()) {
       throw HooklineException.error(
           "--examples needs GitHub's example payloads, which this image does not contain; send a"

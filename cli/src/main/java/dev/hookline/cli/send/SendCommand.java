@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.hookline.cli.CliContext;
+import dev.hookline.cli.CliPlugin;
 import dev.hookline.cli.Progress;
 import dev.hookline.cli.Terminal;
 import dev.hookline.cli.command.InstallationOption;
@@ -46,10 +47,7 @@ public final class SendCommand implements Callable<Integer> {
 
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  /**
-   * The number of unanswered requests after which {@code --examples} gives up, if the gateway has
-   * not responded to any request.
-   */
+  /** {@code --examples} gives up if this many requests have been sent without a single response. */
   private static final int MAX_INITIAL_FAILURES = 10;
 
   private final CliContext context;
@@ -121,7 +119,7 @@ public final class SendCommand implements Callable<Integer> {
     Function<OutgoingDelivery, DeliveryResponse> send =
         delivery -> client.send(delivery.request(secret)).join();
     if (bodies.examples) {
-      return sendAll(terminal, deliveries.examples(), send);
+      return sendAll(terminal, deliveries.examples(CliPlugin.all()), send);
     }
     String id = deliveryId == null ? UUID.randomUUID().toString() : deliveryId;
     OutgoingDelivery delivery = deliveries.file(bodies.file, event, id);

@@ -1,6 +1,7 @@
 package dev.hookline.cli.send;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -8,12 +9,14 @@ import dev.hookline.cli.CommandRun;
 import dev.hookline.cli.installation.Installations;
 import dev.hookline.config.Secret;
 import dev.hookline.provider.HubSignature;
+import dev.hookline.provider.github.GitHubProvider;
 import dev.hookline.provider.pagerduty.PagerDutyProvider;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -161,10 +164,9 @@ class SendCommandTest {
 
   @Test
   void examplesWithoutTheSimulatorAreAnErrorThatNamesTheAlternatives() {
-    CommandRun run = send("--source", "github", "--examples");
-    assertThat(run.exitCode()).isEqualTo(2);
-    assertThat(run.err()).contains("--body", "simulator send");
-    assertThat(gateway.requests()).isEmpty();
+    DeliverySource source = new DeliverySource(new GitHubProvider(), "acme", false);
+    assertThatThrownBy(() -> source.examples(List.of()))
+        .hasMessageContainingAll("--body", "simulator send");
   }
 
   @Test
