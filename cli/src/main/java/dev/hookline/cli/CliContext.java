@@ -36,7 +36,6 @@ public record CliContext(
    */
   public static final int COLUMNS = Integer.getInteger("hookline.columns", -1);
 
-  /** Makes the paths absolute and copies the environment. */
   public CliContext {
     environment = Map.copyOf(environment);
     root = root.toAbsolutePath().normalize();
@@ -65,11 +64,12 @@ public record CliContext(
   }
 
   /**
-   * Returns the path of a settings file, such as {@code worker.yaml}, which may not exist.
+   * Returns the path of a settings file, such as {@code worker.yaml}. The file may not exist.
    *
-   * <p>If the data directory has a {@code conf} directory, it replaces the shipped {@code conf} as
-   * a whole, because the files refer to each other. The exception is a {@code conf} directory that
-   * contains only {@code tables}, which replaces only the shipped {@code tables}.
+   * <p>The file is looked up in the data directory's {@code conf} if that directory exists, and
+   * otherwise in the shipped {@code conf}. The two are not mixed, because the files refer to each
+   * other. As an exception, a {@code conf} that contains only {@code tables} overrides only the
+   * shipped {@code tables}.
    */
   public Path conf(String name) {
     Path own = home.resolve("conf");
@@ -83,7 +83,7 @@ public record CliContext(
     return new Terminal(out, err, json, COLUMNS, Boolean.getBoolean("hookline.interactive"));
   }
 
-  /** Returns a copy in which the environment variable has this value, unless it is already set. */
+  /** Returns a context with this default for an environment variable. An existing value is kept. */
   public CliContext withDefault(String variable, String value) {
     return with(variable, environment.getOrDefault(variable, value));
   }

@@ -10,9 +10,9 @@ import java.util.Optional;
 import java.util.ServiceLoader;
 
 /**
- * Adds commands to {@code hookline}. Implementations are found with {@link ServiceLoader}. The
- * pipeline, the local stack, the simulator and the application each have one, but the production
- * image contains neither the local stack nor the simulator.
+ * Adds commands to {@code hookline}. Implementations are found with {@link ServiceLoader}, so the
+ * available commands depend on the class path. For example, the production image lacks the commands
+ * of the local stack and of the simulator.
  */
 public interface CliPlugin {
 
@@ -30,10 +30,7 @@ public interface CliPlugin {
     return List.of();
   }
 
-  /**
-   * Returns the context with this plugin's default values for the environment variables that the
-   * settings files refer to.
-   */
+  /** Returns the context with this plugin's defaults for environment variables added. */
   default CliContext withDefaults(CliContext context) {
     return context;
   }
@@ -49,15 +46,14 @@ public interface CliPlugin {
   }
 
   /**
-   * Is called after a command such as {@code rebuild} or {@code erase} has changed stored objects.
-   * An application uses it to wait until its own results reflect the change, and to tell the user.
+   * Lets the plugin react after a command such as {@code rebuild} or {@code erase} has changed the
+   * object tables. For example, the delivery metrics wait here until they reflect the change.
    */
   default void afterObjectsChanged(Installation installation, Terminal terminal) {}
 
   /**
-   * Returns the payloads for {@code send --examples}, or an empty list if this plugin has none. The
-   * simulator provides them, because they are downloaded with npm, which the production image
-   * lacks.
+   * Returns GitHub's example payloads for {@code hookline send --examples}, or an empty list if
+   * this plugin has none.
    */
   default List<GitHubExample> gitHubExamples() {
     return List.of();

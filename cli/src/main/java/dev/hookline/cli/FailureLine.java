@@ -10,8 +10,8 @@ public final class FailureLine {
   private FailureLine() {}
 
   /**
-   * Returns the exception's message as a single line of at most 600 characters, which is never
-   * blank.
+   * Returns the exception's message as a single line of at most 600 characters. If there is no
+   * message, returns the exception's class name in lower case.
    */
   public static String of(Throwable failure) {
     String message = failure.getMessage();

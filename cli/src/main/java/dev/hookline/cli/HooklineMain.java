@@ -40,7 +40,10 @@ import picocli.CommandLine.UnmatchedArgumentException;
     versionProvider = Version.class,
     synopsisSubcommandLabel = "COMMAND")
 public final class HooklineMain {
-  /** The commands that the launcher script handles itself in a checkout, separated by commas. */
+  /**
+   * The comma-separated names of the commands that the launcher script adds in a git checkout. They
+   * are only needed for the help text.
+   */
   private static final String LAUNCHER_COMMANDS = System.getProperty("hookline.checkout", "");
 
   @Option(
@@ -51,7 +54,6 @@ public final class HooklineMain {
 
   private HooklineMain() {}
 
-  /** Runs the command and exits. */
   public static void main(String[] arguments) {
     System.exit(run(CliContext.fromSystem(), arguments));
   }

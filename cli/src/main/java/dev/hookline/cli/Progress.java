@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Shows the current step of an operation that takes more than two seconds. On an interactive
- * terminal it updates one line, with a bar if the total is known. Otherwise it can log a line when
- * the step has changed or the last line is ten seconds old.
+ * terminal it keeps updating one line, with a progress bar if the total is known. Elsewhere it
+ * either stays silent, or logs a line for each new step and repeats it every ten seconds.
  */
 public final class Progress implements ProgressListener, AutoCloseable {
 
@@ -18,7 +18,7 @@ public final class Progress implements ProgressListener, AutoCloseable {
   private static final long MAX_SILENCE_SECONDS = 10;
   private static final int BAR_WIDTH = 20;
 
-  /** A step whose total is 0 if it is unknown. */
+  /** The current step of the operation. {@code total} is 0 if the amount of work is unknown. */
   private record Step(String text, long done, long total) {}
 
   private final String operation;

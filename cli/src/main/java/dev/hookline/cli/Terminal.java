@@ -28,7 +28,10 @@ public final class Terminal {
     this(out, err, json, width, false);
   }
 
-  /** An interactive terminal shows both streams and understands ANSI escape sequences. */
+  /**
+   * Creates a terminal. {@code isInteractive} means that stdout and stderr go to the same screen,
+   * which understands ANSI escape sequences.
+   */
   Terminal(PrintStream out, PrintStream err, boolean json, int width, boolean isInteractive) {
     this.width = width > 0 ? width : Integer.MAX_VALUE;
     this.out = out;
@@ -44,9 +47,9 @@ public final class Terminal {
   }
 
   /**
-   * Prints the text as one paragraph, wrapped to the terminal's width. If the line starts with
-   * columns that are separated by two spaces, continuation lines are indented to the last column.
-   * Use {@link #print} for a command that the user will copy, because it must not be wrapped.
+   * Prints the text as one paragraph, wrapped to the terminal's width. If the text is a table row
+   * whose columns are separated by two spaces, continuation lines are indented to the last column.
+   * For a command that the user will copy, use {@link #print}, which does not wrap.
    */
   public void printLine(String text) {
     String line = ControlCharacters.toOneLine(text);
@@ -96,7 +99,10 @@ public final class Terminal {
     return new Progress(operation, this, /* logsLines= */ true);
   }
 
-  /** Like {@link #progress}, but silent in a log, for a caller that logs each of its steps once. */
+  /**
+   * Like {@link #progress}, but prints nothing unless the terminal is interactive. Use it if the
+   * caller already logs each step.
+   */
   public Progress interactiveProgress(String operation) {
     return new Progress(operation, this, /* logsLines= */ false);
   }
@@ -105,7 +111,10 @@ public final class Terminal {
     return isInteractive;
   }
 
-  /** Replaces the progress line. It must not wrap, because only the last row could be erased. */
+  /**
+   * Overwrites the progress line with this text. Line wrapping is turned off, because a wrapped
+   * line could not be erased completely.
+   */
   synchronized void showProgress(String line) {
     String text = ControlCharacters.escape(ControlCharacters.toOneLine(line));
     err.print(ERASE_LINE + WRAP_OFF + "hookline: " + text + WRAP_ON);

@@ -19,7 +19,6 @@ public final class TextTable {
 
   private final List<Column> columns = new ArrayList<>();
 
-  /** Creates a table of a query's result. */
   public static TextTable of(ResultTable result) {
     TextTable table = new TextTable();
     for (int i = 0; i < result.columns().size(); i++) {
@@ -32,7 +31,6 @@ public final class TextTable {
     return table;
   }
 
-  /** Adds a column with its cells. */
   public TextTable add(ResultTable.Column header, Stream<String> cells) {
     // A payload may contain terminal control characters.
     columns.add(
@@ -46,8 +44,8 @@ public final class TextTable {
 
   /**
    * Narrows the table to the given width, and returns the labels of the columns that had to be
-   * removed. Columns are removed from the right, except that the {@code title} column goes before
-   * any numeric column does.
+   * removed. The rightmost column is removed first. If that column is numeric, the {@code title}
+   * column is removed in its place.
    */
   List<String> fit(int width) {
     List<String> omitted = new ArrayList<>();
@@ -115,9 +113,9 @@ public final class TextTable {
   }
 
   /**
-   * Returns whether a column is left out of the text output. That applies to links, to a {@code
-   * verdict} column without values, and to the {@code _trend}, {@code _counts} and {@code _verdict}
-   * columns that accompany a metric with a trend.
+   * Returns whether a column is left out of the text output. The hidden columns are links, a {@code
+   * verdict} column whose cells are all empty, and each {@code X_trend} column together with its
+   * {@code X_counts} and {@code X_verdict}.
    */
   private static boolean isHidden(ResultTable table, int column) {
     String name = table.columns().get(column).name();

@@ -12,9 +12,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Checks the hourly activity per person against a recount from the senders' history, and checks
- * each row's times with {@link RowTimeCheck}. A delivery whose outcome the sender does not know is
- * included in the recount if and only if it has a row.
+ * Checks {@code v_employee_metrics_hourly} against a recount from the senders' history, and checks
+ * each event's timestamps with {@link RowTimeCheck}. The recount covers only events that have a row
+ * in {@code v_events}; {@link NoLoss} reports those that are missing.
  */
 public final class AggregatesAgree implements Checker {
 

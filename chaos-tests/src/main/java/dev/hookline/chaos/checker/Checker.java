@@ -2,7 +2,10 @@ package dev.hookline.chaos.checker;
 
 import java.util.List;
 
-/** Compares the senders' history with ClickHouse's tables. A checker is a pure function. */
+/**
+ * Verifies one guarantee by comparing what the senders sent with a snapshot of ClickHouse's tables.
+ * A checker is a pure function.
+ */
 public interface Checker {
 
   /** Returns all violations, in a stable order. */
@@ -13,7 +16,6 @@ public interface Checker {
     return getClass().getSimpleName();
   }
 
-  /** Creates a violation that is attributed to this checker. */
   default Violation violation(String subject, String text) {
     return new Violation(name(), subject, text);
   }

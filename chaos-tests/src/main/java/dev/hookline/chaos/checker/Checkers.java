@@ -2,7 +2,6 @@ package dev.hookline.chaos.checker;
 
 import java.util.List;
 
-/** Lists and runs the checkers. */
 public final class Checkers {
 
   private static final List<Checker> ALL =
@@ -24,7 +23,6 @@ public final class Checkers {
     return ALL;
   }
 
-  /** Runs all checkers and returns their violations. */
   public static List<Violation> check(Observations observed) {
     return ALL.stream().flatMap(checker -> checker.check(observed).stream()).toList();
   }

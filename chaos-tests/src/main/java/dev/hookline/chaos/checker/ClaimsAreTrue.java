@@ -8,19 +8,18 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Checks the status's claim that all events are counted up to some time. Every event that got a 2xx
- * before that time must already be stored, as a row or as a reject.
+ * Checks that Hookline's status report is right when it says "all events are counted until T".
+ * Every event that got a 2xx before T must already be stored, as a row or as a reject.
  */
 public final class ClaimsAreTrue {
 
-  /** The checker's name in reports. */
   public static final String NAME = "ClaimsAreTrue";
 
   private ClaimsAreTrue() {}
 
   /**
-   * Returns one violation for each "counted until" time that was wrong, based on the first sample
-   * that showed the error.
+   * Returns one violation for each wrong "counted until" time in the sampled status reports. If
+   * several samples show the same wrong time, only the first is reported.
    */
   public static List<Violation> check(LiveObservations observed) {
     Map<Instant, Violation> violations = new TreeMap<>();
@@ -42,8 +41,8 @@ public final class ClaimsAreTrue {
   }
 
   /**
-   * Returns the number of samples whose "counted until" time is after the first accepted event, and
-   * which were therefore really checked.
+   * Returns how many sampled status reports were really checked. A sample counts only if at least
+   * one event was accepted before its "counted until" time.
    */
   public static long countChecked(LiveObservations observed) {
     Optional<Attempt> first = LiveObservations.firstAccepted(observed.history().attempts());

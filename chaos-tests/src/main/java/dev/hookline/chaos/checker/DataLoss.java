@@ -17,7 +17,7 @@ import java.util.Optional;
  * @param recoveredAt when the recovery ended
  * @param missing the period in which the recovery reported that events may be missing; empty unless
  *     Kafka was lost
- * @param auditFindings empty if the recovery's own audit passed
+ * @param auditFindings the problems that the recovery's own audit found; empty if it passed
  */
 public record DataLoss(
     List<String> written,

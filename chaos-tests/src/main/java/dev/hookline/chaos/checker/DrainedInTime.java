@@ -11,14 +11,17 @@ import java.util.Set;
 /** Checks that the system accepts deliveries again after the last fault. */
 public final class DrainedInTime {
 
-  /** The checker's name in reports. It is also used if the job or the worker does not catch up. */
+  /**
+   * The checker's name in reports. Other classes also use it for the violation that they report if
+   * the job or the worker does not catch up after the faults.
+   */
   public static final String NAME = "DrainedInTime";
 
   private DrainedInTime() {}
 
   /**
-   * Finds valid deliveries that were retried after the last fault and still not accepted. No other
-   * checker sees this, because a gateway that accepts nothing loses nothing.
+   * Finds valid deliveries that were retried after the last fault and still not accepted. {@link
+   * NoLoss} would not notice them, because it looks for the rows of accepted deliveries.
    */
   public static List<Violation> neverAccepted(SenderHistory history) {
     Set<String> acknowledged = history.acknowledged();

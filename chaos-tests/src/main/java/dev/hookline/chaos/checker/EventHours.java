@@ -3,8 +3,8 @@ package dev.hookline.chaos.checker;
 import dev.hookline.simulator.traffic.DeliverySpec;
 
 /**
- * Computes an event's hour and lateness as docs/reference/events.md#hourly-activity-per-person
- * defines them, independently of the production code.
+ * Computes the hour to which an event belongs, and whether the event is late. It follows
+ * docs/reference/events.md#hourly-activity-per-person, independently of the production code.
  */
 final class EventHours {
 
@@ -14,7 +14,6 @@ final class EventHours {
 
   private EventHours() {}
 
-  /** Returns the start of the hour. */
   static long hourOf(long millis) {
     return millis - Math.floorMod(millis, HOUR_MILLIS);
   }
@@ -24,7 +23,7 @@ final class EventHours {
     return spec.payloadTimeMillis() > 0 ? spec.payloadTimeMillis() : receivedAtMillis;
   }
 
-  /** Returns whether an event arrived too late for its hour. */
+  /** Returns whether an event was received four days or more after the end of its hour. */
   static boolean isLate(DeliverySpec spec, long receivedAtMillis) {
     long end = hourOf(eventTime(spec, receivedAtMillis)) + HOUR_MILLIS;
     return receivedAtMillis >= end + ALLOWED_LATENESS_MILLIS;

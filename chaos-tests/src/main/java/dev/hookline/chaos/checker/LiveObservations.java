@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The input of the checkers that verify the status, which was sampled while the faults were in
- * effect.
+ * The input of the checkers that verify Hookline's status report: samples of that report, taken
+ * during the faults, and what the senders sent.
  *
  * @param history the senders' history, after {@link DataLoss#weaken} has been applied for each data
  *     loss
@@ -41,8 +41,8 @@ public record LiveObservations(SenderHistory history, List<StatusSample> samples
   }
 
   /**
-   * Returns the first accepted attempt of each event that had no row when the sample was taken,
-   * oldest first.
+   * Returns the events that were accepted but had no row when the sample was taken, oldest first.
+   * Each event is represented by its first attempt that got a 2xx.
    */
   List<Attempt> waitingIn(StatusSample sample) {
     return sample.withoutRow().stream()
@@ -51,7 +51,7 @@ public record LiveObservations(SenderHistory history, List<StatusSample> samples
         .toList();
   }
 
-  /** Returns the attempt that got its 2xx first, if any got one. */
+  /** Returns the attempt with the earliest 2xx response, or empty if none got a 2xx. */
   static Optional<Attempt> firstAccepted(List<Attempt> attempts) {
     return attempts.stream()
         .filter(attempt -> attempt.outcome() == AttemptOutcome.OK)

@@ -11,8 +11,9 @@ import java.util.stream.Collectors;
 
 /**
  * Checks that each event occurs only once in {@code v_events}, in {@code normalized_events} read
- * without FINAL, and in the input of the materialized views. That input matters because neither
- * FINAL nor a merge removes a duplicate that a view has already seen.
+ * without FINAL, and in the rows that were passed to materialized views. The last check is needed
+ * because a view that has counted a duplicate keeps it, even after a merge removes it from the
+ * table.
  */
 public final class NoDuplicates implements Checker {
 

@@ -12,9 +12,9 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Checks that every delivery that got a 2xx is a row of {@code v_events}. It also checks that no
- * valid delivery was refused with a non-retryable status, because the sender would not send it
- * again, and that everything ClickHouse had before a {@link DataLoss} was restored.
+ * Checks that no event is lost: every delivery that got a 2xx and should become an event must have
+ * a row in {@code v_events}. Also checks that no valid delivery got a non-retryable HTTP status,
+ * and that everything ClickHouse held before a {@link DataLoss} was restored.
  */
 public final class NoLoss implements Checker {
 

@@ -5,7 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Checks that each object table holds the objects that the providers derive from the stored events.
+ * Checks that the tables of objects, such as pull requests and issues, contain what the providers'
+ * code derives from the stored events.
  */
 public final class ObjectsAgree implements Checker {
 

@@ -22,7 +22,7 @@ public record Observations(
     this(history, tables, List.of(), List.of());
   }
 
-  /** Returns these observations with one more loss of data. */
+  /** Returns a copy of these observations that also takes the given data loss into account. */
   public Observations after(DataLoss loss) {
     List<DataLoss> allLosses = Stream.concat(losses.stream(), Stream.of(loss)).toList();
     return new Observations(loss.weaken(history), tables, objects, allLosses);

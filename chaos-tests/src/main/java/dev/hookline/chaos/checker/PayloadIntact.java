@@ -11,7 +11,7 @@ import java.util.TreeSet;
 /** Checks each row's content hash, payload, size and event type against what was sent. */
 public final class PayloadIntact implements Checker {
 
-  /** The maximum size of a body whose payload is stored. */
+  /** The largest body whose payload Hookline stores in ClickHouse. */
   private static final long MAX_STORED_BYTES = 1024 * 1024;
 
   @Override

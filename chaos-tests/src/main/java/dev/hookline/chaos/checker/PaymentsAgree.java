@@ -16,8 +16,8 @@ import java.util.TreeMap;
 
 /**
  * Checks the rollup and the current-state table of the workload's payment events against the
- * amounts and times that were sent. Only two inputs come from ClickHouse: the time of receipt, and
- * whether a payment with an unknown outcome was stored.
+ * amounts and times that were sent. The expected values rely on ClickHouse only for what the sender
+ * cannot know: when a payment was received, and whether an unacknowledged payment was stored.
  */
 public final class PaymentsAgree {
   public static final String NAME = "PaymentsAgree";

@@ -18,10 +18,10 @@ import java.util.TreeMap;
  * Checks that {@code v_rejected_events} has one row for each Kafka record of an unreadable
  * delivery, and no other rows. Rejects are not deduplicated.
  *
- * <p>The number of records is known only as a range. A 202 means that this attempt was written to
- * Kafka, a 200 means that an earlier attempt was, and an attempt with an unknown outcome may have
- * been written. The producer may also write an attempt twice, so rows with the same time of receipt
- * count as one towards the upper bound.
+ * <p>The sender's history gives only a minimum and a maximum for the number of records. An HTTP 202
+ * means that this attempt was written to Kafka, a 200 means that an earlier attempt was, and an
+ * attempt with an unknown outcome may have been written. The producer may also write an attempt
+ * twice, so rows with the same time of receipt count as one towards the upper bound.
  */
 public final class RejectedComplete implements Checker {
 

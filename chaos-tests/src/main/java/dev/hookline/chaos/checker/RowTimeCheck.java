@@ -9,9 +9,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Checks a row's times against the history. The row must have been received during an attempt that
- * can have delivered it. Its hour and lateness follow from the time of receipt. Senders and
- * gateways share a clock, except during a {@link WrongClock}.
+ * Checks the timestamps of a stored event against the senders' history. The time of receipt must
+ * lie within an attempt that may have delivered the event, and {@code event_time} and {@code late}
+ * must match {@link EventHours}. Senders and gateways share a clock, except during a {@link
+ * WrongClock}.
  */
 final class RowTimeCheck {
 
@@ -23,7 +24,10 @@ final class RowTimeCheck {
 
   private RowTimeCheck() {}
 
-  /** Returns a message for each error. {@code attempts} are all attempts of the row's identity. */
+  /**
+   * Returns a message for each wrong timestamp or flag in the row. {@code attempts} are all
+   * attempts to deliver the row's event.
+   */
   static List<String> errors(DeliverySpec spec, List<Attempt> attempts, EventRow row) {
     List<String> errors = new ArrayList<>();
     long received = row.receivedAtMillis();

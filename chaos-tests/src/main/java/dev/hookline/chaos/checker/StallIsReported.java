@@ -16,28 +16,27 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Checks that the status is not green during a stall. The pipeline is stalled if an accepted event
- * has waited for more than a minute, or if more than a tenth of the valid requests have been
- * refused for a minute. The status has another 30 seconds to notice.
+ * Checks that Hookline's status report is not green while the pipeline is stalled. It is a
+ * violation if the report is green although an accepted event has had no row for 90 seconds, or
+ * more than a tenth of the valid requests have been refused for 90 seconds.
  */
 public final class StallIsReported {
 
-  /** The checker's name in reports. */
   public static final String NAME = "StallIsReported";
 
   private static final Duration MAX_UNREPORTED = Duration.ofSeconds(90);
   private static final double MAX_REFUSED_SHARE = 0.1;
 
   /**
-   * The length of the intervals in which the share of refusals is measured. It must be too high in
-   * every interval, because an average over the whole minute would mistake an outage of seven
-   * seconds for a stall.
+   * The length of the intervals in which the share of refused requests is measured. A stall
+   * requires too many refusals in each interval, because an average over a whole minute would
+   * mistake a 7-second outage for a stall.
    */
   private static final Duration INTERVAL = Duration.ofSeconds(10);
 
   /**
-   * How long the status must have been green before it is checked. It may briefly be green just
-   * before the last rows of a backlog arrive, or between two faults.
+   * How long the status report must have been green before a sample is checked. The report may
+   * briefly turn green just before the last rows of a backlog arrive, or between two faults.
    */
   private static final Duration MIN_GREEN = Duration.ofSeconds(10);
 
@@ -70,7 +69,7 @@ public final class StallIsReported {
 
   /**
    * Returns the longest time for which an event had been waiting, or requests had been refused,
-   * while the status was green.
+   * while the status report was green.
    */
   public static Duration longestUnreported(LiveObservations observed) {
     return longestDelays(observed)
@@ -130,8 +129,9 @@ public final class StallIsReported {
   }
 
   /**
-   * Returns the first refused attempt in the unbroken series of intervals with too many refusals
-   * that ends at {@code time}. Returns empty if the last interval did not have too many.
+   * Returns the refused attempt with which the current period of refusals began. It walks back from
+   * {@code time}, one {@link #INTERVAL} at a time, while over a tenth of the requests were refused.
+   * Returns empty if there is no such period.
    */
   private static Optional<Attempt> startOfRefusals(
       NavigableMap<Long, List<Attempt>> requests, Instant time) {

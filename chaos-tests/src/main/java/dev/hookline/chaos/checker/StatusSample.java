@@ -5,8 +5,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The pipeline's status at one moment, with the accepted events that had no row yet. The rows are
- * read after the status, so these events also had no row when the status was computed.
+ * Hookline's status report at one moment, with the accepted events that had no row in ClickHouse
+ * yet. The rows are read after the report, so these events also had no row when the report was
+ * computed.
  *
  * @param startedAt before the status was requested, on the sender's clock
  * @param endedAt after the rows were read, on the sender's clock
@@ -26,9 +27,9 @@ public record StatusSample(
   /** The overall result of a sample. */
   public enum State {
     GREEN,
-    /** A warning or an error. */
+    /** The status report showed a warning or an error. */
     NOT_GREEN,
-    /** The status or the rows could not be read. */
+    /** The status report or ClickHouse's rows could not be read. */
     UNKNOWN
   }
 

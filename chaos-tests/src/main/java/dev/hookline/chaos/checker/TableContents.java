@@ -16,7 +16,8 @@ import java.util.stream.Collectors;
  * @param hours the non-zero amounts of {@code v_employee_metrics_hourly}
  * @param windows the non-zero amounts of {@code internal_employee_windows}, which excludes late
  *     events
- * @param averages one for each row of {@code v_employee_metrics_hourly}; NaN stands for NULL
+ * @param averages the average review latency in each row of {@code v_employee_metrics_hourly}; NaN
+ *     stands for a NULL average
  * @param eventsByHour {@code v_events_by_hour}
  * @param rejected {@code v_rejected_events}
  */

@@ -14,8 +14,9 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Checks the materialized views: {@code v_events_by_hour} against the rows and against the history,
- * and the views' input against the rows. Each event is expected once, even if it has two rows.
+ * Checks the materialized views. The counts in {@code v_events_by_hour} must match both {@code
+ * v_events} and the senders' history, with each event counted once. The views must also have
+ * received exactly the events that are in {@code v_events}.
  */
 public final class ViewsAgree implements Checker {
 

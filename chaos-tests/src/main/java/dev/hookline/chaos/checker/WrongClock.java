@@ -20,8 +20,9 @@ public record WrongClock(int gateway, Instant from, Instant until, Duration offs
   private static final Duration MAX_DELAY = Duration.ofSeconds(5);
 
   /**
-   * Returns the history with a time-shifted copy of each attempt that the gateway may have accepted
-   * in this period. {@link RowTimeCheck} then accepts a time of receipt by either clock.
+   * Returns the history with an extra copy of each attempt that the gateway may have accepted while
+   * its clock was wrong. The copy's times are shifted by the offset, so that {@link RowTimeCheck}
+   * accepts a time of receipt from either clock.
    */
   public SenderHistory addShiftedAttempts(SenderHistory history) {
     List<Attempt> attempts = new ArrayList<>(history.attempts());

@@ -29,7 +29,7 @@ public final class HostClock {
     setOffset(Duration.ZERO);
   }
 
-  /** Returns a clock that keeps its offset in the given directory. */
+  /** Returns a clock whose offset from the real time is stored in a file in the given directory. */
   public static HostClock of(Path directory) {
     return new HostClock(directory, List.of());
   }
@@ -55,8 +55,8 @@ public final class HostClock {
   }
 
   /**
-   * Sets how far the clock is ahead of the real time. Running processes see the change within two
-   * seconds.
+   * Sets how far this clock is ahead of the real time. The host's running processes see the change
+   * within two seconds.
    */
   public void setOffset(Duration offset) {
     PrivateFile.write(offsetFile, "%+d\n".formatted(offset.toSeconds()));

@@ -135,7 +135,7 @@ public final class Hosts implements AutoCloseable {
     return command;
   }
 
-  /** Returns a host's adjustable clock. The host must have been created with one. */
+  /** Returns a host's adjustable clock. The clock must have been passed to {@link #create}. */
   public HostClock clock(String name) {
     return Objects.requireNonNull(clocks.get(name), name + " has the machine's clock");
   }

@@ -49,7 +49,6 @@ public final class NetworkPartition {
     return partition;
   }
 
-  /** Returns the number of packets that were dropped so far. */
   public long droppedPackets() {
     return COUNTER
         .matcher(nft("list table ip " + table))

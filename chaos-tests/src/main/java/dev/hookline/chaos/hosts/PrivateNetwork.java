@@ -24,7 +24,7 @@ import java.util.function.Consumer;
  */
 public final class PrivateNetwork {
 
-  /** The system property with the namespace of the JVM that started this one. */
+  /** The system property that identifies the network namespace of the parent JVM. */
   private static final String OUTER_NAMESPACE = "hookline.outerNetwork";
 
   private static final String NEEDS =

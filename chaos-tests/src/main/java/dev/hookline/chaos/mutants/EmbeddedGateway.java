@@ -108,7 +108,7 @@ final class EmbeddedGateway implements AutoCloseable {
     return uri;
   }
 
-  /** Returns whether every send has succeeded or timed out. */
+  /** Returns whether the Kafka producer has no pending sends. */
   boolean isProducerIdle() {
     return sends.stream().allMatch(CompletableFuture::isDone);
   }

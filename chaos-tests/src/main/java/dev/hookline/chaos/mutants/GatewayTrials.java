@@ -35,7 +35,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 
 /**
  * Runs two mutant gateways and a correct one against real Redis and Kafka. Kafka is cut off for
- * longer than the producer's delivery timeout, and senders retry until they get a 2xx.
+ * longer than the producer's delivery timeout, and the senders retry their failed deliveries.
  */
 final class GatewayTrials {
 

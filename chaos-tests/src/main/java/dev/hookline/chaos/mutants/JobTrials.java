@@ -20,8 +20,8 @@ final class JobTrials {
   private static final int EVENTS = 120;
 
   /**
-   * The size of the mutant sink's buffer. It does not divide {@link #EVENTS}, so the buffer is not
-   * empty at a checkpoint.
+   * The number of events that the mutant sink buffers. {@link #EVENTS} is not a multiple of it, so
+   * some events are still buffered at a checkpoint.
    */
   private static final int BUFFER_SIZE = 50;
 
@@ -78,8 +78,8 @@ final class JobTrials {
   }
 
   /**
-   * Runs the scenario in which the task crashes after a checkpoint, and resumes with the records
-   * that it had not read before.
+   * Runs the scenario for {@link Mutant#PLAIN_LIST_WITHOUT_FLUSH}: the task crashes after a
+   * checkpoint, is restored from it, and then reads only new events.
    */
   private static void plainList(TrialDatabase database, PingGenerator pings, boolean mutated)
       throws Exception {
@@ -149,7 +149,10 @@ final class JobTrials {
         FROM counted AS c GROUP BY org, source, event_type, hour""");
   }
 
-  /** Returns the product's sink without retries. The mutant sinks retry an insert themselves. */
+  /**
+   * Returns Hookline's real sink in at-least-once mode, for a {@link MutantSink} to wrap. Its
+   * retries are disabled, so that the mutant sees a failed insert.
+   */
   private static Sink<EncodedEvent> atLeastOnce(TrialDatabase database) {
     return database
         .sink()

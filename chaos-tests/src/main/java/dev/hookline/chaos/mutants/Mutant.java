@@ -16,18 +16,20 @@ public enum Mutant {
   DEDUP_IN_MEMORY("NoDuplicates", "ViewsAgree"),
   /** The sink buffers rows in a list and does not flush it at a checkpoint. */
   PLAIN_LIST_WITHOUT_FLUSH("NoLoss"),
-  /** The sink retries with a new block, which has a new token. */
+  /** The sink retries with a new block, which has a new deduplication token. */
   BLOCK_REBUILT_INSTEAD_OF_RESENT("NoDuplicates", "ViewsAgree"),
   /**
-   * Events are counted in a SummingMergeTree whose key lacks the block, so a resent block counts
-   * twice.
+   * A materialized view counts events in a SummingMergeTree whose key lacks the block's id, so a
+   * resent block counts twice.
    */
   VIEW_WITHOUT_BLOCK_IN_KEY("ViewsAgree"),
   /**
    * A rollup adds each new typed row to a stored sum, so a row that is written twice counts twice.
    */
   ROLLUP_THAT_ADDS("PaymentsAgree"),
-  /** The status assumes that a running job is writing, however old its last checkpoint is. */
+  /**
+   * The status report assumes that a running job is writing, however old its last checkpoint is.
+   */
   RUNNING_MEANS_WRITING("StallIsReported"),
   /**
    * An audit reports the data as complete up to its start time, although it skipped the records
@@ -47,7 +49,7 @@ public enum Mutant {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
-  /** Returns the names of the checkers that must catch it. */
+  /** Returns the names of the checkers that must catch this mutant. */
   public List<String> caughtBy() {
     return caughtBy;
   }

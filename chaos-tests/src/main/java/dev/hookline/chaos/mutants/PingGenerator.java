@@ -22,8 +22,8 @@ import java.util.Random;
 import java.util.UUID;
 
 /**
- * Generates GitHub ping events, which count for no person, and records the senders' history for
- * them.
+ * Generates GitHub ping events, and records them in a {@code SenderHistory} for the checkers. Pings
+ * do not count towards anybody's hourly activity.
  */
 final class PingGenerator {
 

@@ -21,7 +21,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Runs {@link Mutant#ROLLUP_THAT_ADDS} with two workers, both of which write every typed row. */
+/**
+ * Runs {@link Mutant#ROLLUP_THAT_ADDS}. Two workers fill the same typed table, so that each row is
+ * written twice.
+ */
 final class RollupTrial {
   private static final long TIME = Instant.parse("2025-03-01T12:00:00Z").toEpochMilli();
   private static final String IDENTITY = "acme:" + ChaosWorkload.BATCH_SOURCE + ":e1";

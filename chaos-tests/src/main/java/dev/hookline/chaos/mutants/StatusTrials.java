@@ -31,9 +31,9 @@ import java.util.Random;
 import java.util.stream.IntStream;
 
 /**
- * Runs the {@linkplain Mutant mutants} of the pipeline's status against a job that has written some
- * events and then stalls. The status reads a real ClickHouse. A stub answers for the gateway and
- * for Flink, so that a stall of minutes needs no wait.
+ * Runs the {@linkplain Mutant mutants} of the status report against a job that has written some
+ * events and then stalls. ClickHouse is real, but a stub answers for the gateway and for Flink, so
+ * a stall of minutes can be simulated without waiting.
  */
 final class StatusTrials {
 
@@ -44,8 +44,8 @@ final class StatusTrials {
   private static final Duration SAMPLE_INTERVAL = Duration.ofSeconds(15);
 
   /**
-   * Inserts an audit that has just passed and covers the data up to the first record that the job
-   * has not committed.
+   * Inserts the result of an audit that has just passed and found the data complete up to the
+   * {@code until} parameter.
    */
   private static final Sql AUDIT =
       Sql.of(
@@ -119,7 +119,7 @@ final class StatusTrials {
   }
 
   /**
-   * Samples the status as it would be after the job has been stalled for the given time, and
+   * Samples the status report as it would be after the job has been stalled for the given time, and
    * returns the checkers' violations.
    */
   private List<Violation> check(Duration stall, List<Observation> mutation) {

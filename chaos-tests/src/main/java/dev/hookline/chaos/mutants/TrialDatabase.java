@@ -62,7 +62,7 @@ final class TrialDatabase implements AutoCloseable {
     proxy = FaultyProxy.to(clickHouse.port());
   }
 
-  /** Returns a client with the writer's rights, which bypasses the proxy. */
+  /** Returns a client of ClickHouse's writer user. It connects directly, not through the proxy. */
   ClickHouseClient client() {
     return client;
   }
@@ -71,7 +71,7 @@ final class TrialDatabase implements AutoCloseable {
     client.execute(Sql.of(statement));
   }
 
-  /** Returns a builder for the product's sink of events. */
+  /** Returns a builder for the real sink that writes {@code normalized_events}. */
   ClickHouseSinkBuilder<EncodedEvent> sink() {
     return ClickHouseSink.<EncodedEvent>builder()
         .endpoint(proxy.httpUrl())

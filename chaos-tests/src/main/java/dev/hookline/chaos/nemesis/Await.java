@@ -26,8 +26,8 @@ public final class Await {
   }
 
   /**
-   * Polls until the query returns a value. A query that throws is retried, because a component may
-   * still be starting.
+   * Polls until the query returns a value, or throws after the timeout. An {@code IOException} or a
+   * runtime exception counts as no value yet, because a component may still be starting.
    */
   static <T> T value(String description, Duration timeout, Callable<Optional<T>> query)
       throws FaultHadNoEffectException, InterruptedException {
@@ -53,7 +53,6 @@ public final class Await {
     return value(description, () -> Optional.of(request.get().orElseThrow()));
   }
 
-  /** Polls until the condition holds. */
   public static void until(String description, Callable<Boolean> condition)
       throws FaultHadNoEffectException, InterruptedException {
     value(description, () -> Optional.of(condition.call()).filter(met -> met));

@@ -17,8 +17,8 @@ import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartitionInfo;
 
 /**
- * Selects one of three brokers by its role. It first waits until all replicas are in sync, because
- * the cluster survives the loss of only one.
+ * Selects one of three Kafka brokers by its role, as the target of a fault. It first waits until
+ * all replicas are in sync, because the cluster survives the loss of only one broker.
  */
 final class BrokerSelector {
 
@@ -45,7 +45,6 @@ final class BrokerSelector {
     return stack.broker(NODES.stream().max(byPartitions).orElseThrow());
   }
 
-  /** Selects the active controller. */
   ManagedService controller() throws FaultHadNoEffectException, InterruptedException {
     awaitInSync();
     return stack.broker(

@@ -22,8 +22,8 @@ final class ClockInjector implements FaultInjector {
           Duration.ofMinutes(10), Duration.ofMinutes(-10), Duration.ofDays(2), Duration.ofDays(-2));
 
   /**
-   * The allowed error when a process's clock is read, which takes time. It is far below the
-   * smallest offset.
+   * How far a process's clock may differ from the expected time, to allow for the time that reading
+   * it takes. It is far below the smallest injected offset.
    */
   private static final Duration TOLERANCE = Duration.ofMinutes(2);
 

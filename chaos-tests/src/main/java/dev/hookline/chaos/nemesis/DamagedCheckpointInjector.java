@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 
 /**
  * Kills all of Flink and truncates its newest checkpoint. The job must not fall back to an older
- * one, from which it would count events twice.
+ * checkpoint, because it would then count events twice.
  */
 final class DamagedCheckpointInjector extends DataLossInjector {
 
@@ -36,8 +36,8 @@ final class DamagedCheckpointInjector extends DataLossInjector {
   }
 
   /**
-   * Returns the newest checkpoint file in the high-availability storage, from which Flink reads a
-   * checkpoint's metadata if it runs with a standby JobManager.
+   * Returns the newest {@code completedCheckpoint} file in Flink's high-availability storage. With
+   * a standby JobManager, Flink restores the job from that file.
    */
   private Path newestCheckpoint() throws FaultHadNoEffectException, IOException {
     try (Stream<Path> files = Files.walk(stack.job().haStorage())) {

@@ -46,15 +46,18 @@ abstract class DataLossInjector implements FaultInjector {
     this.losses = losses;
   }
 
-  /** Causes the loss with {@link #recordWritten} and {@link #delete}, and returns the evidence. */
+  /**
+   * Destroys the component's data, and returns a description of the loss for the report.
+   * Implementations use {@link #recordWritten} and {@link #delete}.
+   */
   abstract String lose() throws FaultHadNoEffectException, IOException, InterruptedException;
 
   /** Starts the components that an operator would have to start before running the recovery. */
   abstract void replace();
 
   /**
-   * Restores data, such as a backup, while the recovery has the job stopped. Does nothing by
-   * default.
+   * Restores data, for example from a backup. The recovery calls it after stopping the job. Does
+   * nothing by default.
    */
   void restore() {}
 

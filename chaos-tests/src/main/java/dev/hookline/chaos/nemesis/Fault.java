@@ -6,14 +6,17 @@ import java.time.Duration;
  * Describes a fault for {@link Nemesis} to inject.
  *
  * @param choice a random number that selects among processes, tables and sizes
- * @param delay the earliest start, from the start of the traffic
- * @param duration at most 20 s, unless the kind is long; one-shot faults ignore it
+ * @param delay the minimum time from the start of the traffic to the injection
+ * @param duration at most 20 s, unless {@link FaultKind#isLong} is true; one-shot faults ignore it
  */
 public record Fault(FaultKind kind, int choice, Duration delay, Duration duration) {
 
   private static final Duration MAX_DURATION = Duration.ofSeconds(20);
 
-  /** Validates the duration, on which the checkers' tolerances depend. */
+  /**
+   * Rejects a duration above 20 s, unless {@link FaultKind#isLong} is true. The checkers'
+   * tolerances assume this maximum.
+   */
   public Fault {
     if (duration.isNegative() || (duration.compareTo(MAX_DURATION) > 0 && !kind.isLong())) {
       throw new IllegalArgumentException("duration must be 0 to 20 s; got " + duration);

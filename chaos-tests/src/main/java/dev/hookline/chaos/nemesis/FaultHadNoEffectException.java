@@ -8,7 +8,6 @@ public final class FaultHadNoEffectException extends Exception {
 
   private static final long serialVersionUID = 1L;
 
-  /** Creates an exception whose message says which evidence is missing. */
   public FaultHadNoEffectException(String message) {
     super(message);
   }

@@ -18,7 +18,6 @@ public sealed interface FaultKind permits PipelineFault, HostFault, PluginFault 
   /** Returns the name in commands and reports, such as {@code kill-kafka}. */
   String label();
 
-  /** Returns the stack configuration that this kind of fault needs. */
   default Requirement requirement() {
     return Requirement.ANY;
   }
@@ -26,7 +25,9 @@ public sealed interface FaultKind permits PipelineFault, HostFault, PluginFault 
   /** Returns the components that this kind of fault affects or depends on. */
   Set<Resource> resources();
 
-  /** Returns whether both kinds can take effect at the same time. */
+  /**
+   * Returns whether a fault of this kind and one of the other kind may be injected concurrently.
+   */
   default boolean canRunWith(FaultKind other) {
     return Collections.disjoint(resources(), other.resources());
   }
@@ -39,8 +40,8 @@ public sealed interface FaultKind permits PipelineFault, HostFault, PluginFault 
   }
 
   /**
-   * Returns whether this kind of fault lasts so long that the status must report any stall it
-   * causes.
+   * Returns whether this kind of fault lasts so long that Hookline's status report must show any
+   * stall that it causes.
    */
   default boolean isLong() {
     return false;

@@ -6,7 +6,7 @@ import java.time.Instant;
  * The outcome of one injected fault.
  *
  * @param tookEffect whether the effect was proven
- * @param evidence the proof, or the reason why there is none
+ * @param evidence the observed effect, or why no effect was observed
  * @param injectedAt equals {@code startedAt} if nothing was injected
  * @param injectorFailed whether the injector threw, which leaves the stack in an unknown state
  */
@@ -20,9 +20,9 @@ public record FaultResult(
     boolean injectorFailed) {
 
   /**
-   * Returns the time from which the job's recovery is measured. This is the injection if the job
-   * can recover while the fault lasts, and otherwise the healing. It is also the healing if the
-   * fault had no verified effect, so that an earlier checkpoint does not count as the recovery.
+   * Returns the time from which the job's recovery is measured, which is normally {@code healedAt}.
+   * It is {@code injectedAt} if the fault took effect and is of a kind from which the job can
+   * recover without healing.
    */
   public Instant recoveryStart() {
     return tookEffect && fault.kind().recoversWithoutHealing() ? injectedAt : healedAt;

@@ -38,7 +38,7 @@ public enum HostFault implements FaultKind {
 
   /**
    * The duration of a {@linkplain #isLong long} fault. It exceeds the 90 s within which the status
-   * must report a stall.
+   * report must show a stall.
    */
   public static final Duration LONG_DURATION = Duration.ofSeconds(100);
 

@@ -9,7 +9,6 @@ import dev.hookline.standalone.servers.ManagedService;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Creates the injector for each kind of {@link HostFault}. */
 final class HostInjectorFactory {
 
   private static final int MAX_RESTARTS = 3;

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Finds the Kafka records that only one gateway can have written, and whose senders had no response
- * when that gateway was killed.
+ * Finds the events that a gateway had written to Kafka, but not yet acknowledged to their senders,
+ * when it was killed. Events that another gateway may have written are excluded.
  *
  * @param killMillis epoch milliseconds just before the kill
  */
@@ -17,7 +17,7 @@ record InFlightRecords(int gateway, long killMillis) {
   private static final int NO_RESPONSE = 0;
 
   /**
-   * Returns the identities of these records.
+   * Returns the identities of the events that were in Kafka, but unacknowledged, at the kill.
    *
    * @param written identities of records that were written before the kill
    * @param history must contain all attempts that started before the kill

@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Creates the injector for each kind of fault. */
 final class InjectorFactory {
 
   private final ChaosStack stack;

@@ -11,8 +11,8 @@ import java.util.List;
 final class InsertInjector implements FaultInjector.OneShot {
 
   /**
-   * The tables whose inserts may be hit. The events table is listed twice to be chosen more often,
-   * because it is the only one that is written exactly once.
+   * The tables whose inserts may be hit. {@code normalized_events} is listed twice so that it is
+   * chosen more often, because only that table is written exactly once.
    */
   private static final List<String> TABLES =
       List.of(EventRows.TABLE, EventRows.TABLE, HourRows.TABLE, RejectRows.TABLE);

@@ -21,7 +21,7 @@ final class JobInjectors {
 
   private JobInjectors() {}
 
-  /** Waits for a checkpoint. A job that stops before its first checkpoint cannot restore. */
+  /** Waits for a completed checkpoint, so that the job has state to restore after it is stopped. */
   private static void awaitRestorable(FlinkClient flink)
       throws FaultHadNoEffectException, InterruptedException {
     Await.reply("the job to run", flink::runningJob);

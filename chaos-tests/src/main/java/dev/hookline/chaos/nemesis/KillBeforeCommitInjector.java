@@ -62,9 +62,9 @@ final class KillBeforeCommitInjector implements FaultInjector.OneShot {
   }
 
   /**
-   * Makes the proxy hold inserts of events, and returns the id of the checkpoint to which a held
-   * insert belongs. Returns empty until that is a checkpoint that completed after the hold began.
-   * An insert of an earlier checkpoint is released, because it would block all later checkpoints.
+   * Makes the proxy hold the job's inserts of events. Once an insert is held and a new checkpoint
+   * has completed, returns that checkpoint's id; until then, returns empty. A held insert from an
+   * older checkpoint is released, because it would block all later checkpoints.
    */
   private Optional<Long> holdInsert() {
     if (hold == null || hold.isReleased()) {

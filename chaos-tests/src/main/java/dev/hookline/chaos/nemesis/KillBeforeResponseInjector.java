@@ -20,9 +20,10 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.awaitility.core.ConditionTimeoutException;
 
 /**
- * Kills a gateway when Kafka has one of its records and the sender has no response yet. It delays
- * Kafka's traffic until the topic has grown, then sends SIGKILL. The history shows afterwards which
- * records only this gateway can have written. If there is no such record, the injector tries again.
+ * Kills a gateway after it has written a record to Kafka, but before it has responded to the
+ * sender. It delays Kafka's traffic until the topic has grown, and then sends SIGKILL. If {@link
+ * InFlightRecords} shows that the kill missed that moment, it tries again, up to three kills in
+ * total.
  */
 final class KillBeforeResponseInjector implements FaultInjector.OneShot {
 
@@ -31,13 +32,13 @@ final class KillBeforeResponseInjector implements FaultInjector.OneShot {
 
   /**
    * The number of new records to wait for before the kill. Senders alternate between the gateways,
-   * so this many nearly always include records of both.
+   * so this many records nearly always include some from the gateway to be killed.
    */
   private static final int BURST_RECORDS = 6;
 
   /**
-   * How long to wait for these records before starting over. They normally take 1.5 s, unless a
-   * producer has to reconnect.
+   * How long to wait for {@link #BURST_RECORDS} new records before starting over. They normally
+   * take 1.5 s, unless a producer has to reconnect.
    */
   private static final Duration BURST_TIMEOUT = Duration.ofSeconds(5);
 

@@ -14,7 +14,7 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * Kills the active TaskManager while a checkpoint waits for the paused ClickHouse. If the
- * checkpoint completed just before the kill, the injector tries again.
+ * checkpoint completed just before the kill, the injector tries again, up to three kills in total.
  */
 final class KillInCheckpointInjector implements FaultInjector.OneShot {
 
@@ -34,7 +34,8 @@ final class KillInCheckpointInjector implements FaultInjector.OneShot {
   private CheckpointKill.PendingKill kill;
 
   /**
-   * The checkpoint's status. It is read early, because Flink keeps only the last ten checkpoints.
+   * Flink's status of the checkpoint during which the TaskManager was killed. It is read right
+   * after the kill, because Flink lists only the last ten checkpoints.
    */
   private String status;
 

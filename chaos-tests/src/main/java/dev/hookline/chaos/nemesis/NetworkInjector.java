@@ -3,7 +3,10 @@ package dev.hookline.chaos.nemesis;
 import dev.hookline.testsupport.proxy.FaultyProxy;
 import java.time.Duration;
 
-/** Delays all traffic through a proxy, or cuts its connections if the delay is zero. */
+/**
+ * Makes a proxy delay all its traffic. With a delay of zero, the proxy cuts all its connections
+ * instead.
+ */
 final class NetworkInjector implements FaultInjector {
 
   private final FaultyProxy proxy;

@@ -15,9 +15,9 @@ import java.util.Optional;
 final class ZombieInjector implements FaultInjector.OneShot {
 
   /**
-   * How long the first attempt waits for the response to the held insert. It is short because the
-   * insert may belong to the TaskManager that was not paused, which aborts it, so that no response
-   * ever comes.
+   * How long the first attempt waits for ClickHouse's response to the held insert. The wait is
+   * short because the response may never come: if the insert came from the TaskManager that was not
+   * paused, that TaskManager aborts it.
    */
   private static final Duration FIRST_RESPONSE_TIMEOUT = Duration.ofSeconds(20);
 
@@ -62,8 +62,8 @@ final class ZombieInjector implements FaultInjector.OneShot {
   }
 
   /**
-   * Waits until ClickHouse has an event that was received after this call began, and which a paused
-   * TaskManager therefore cannot have written.
+   * Waits until ClickHouse contains an event that was received after this call began. This proves
+   * that a TaskManager other than the paused one is writing.
    */
   private void awaitNewEvent() throws FaultHadNoEffectException, InterruptedException {
     String sql =

@@ -11,14 +11,15 @@ import java.util.function.Consumer;
 /** Adds an application's faults and its check to the chaos suite. */
 public interface ChaosPlugin {
 
-  /** The plugins on the class path. */
   List<ChaosPlugin> ALL =
       ServiceLoader.load(ChaosPlugin.class).stream().map(ServiceLoader.Provider::get).toList();
 
-  /** Returns the kinds of fault to add. */
   List<PluginFault> faults();
 
-  /** Returns how the report counts the violations of {@link #check}. */
+  /**
+   * Returns the checker name that the violations from {@link #check} carry, with the JSON field and
+   * the text label under which the report shows their number.
+   */
   ChaosReport.Counter counter();
 
   /** Checks the application's tables after a schedule, once the job has caught up. */

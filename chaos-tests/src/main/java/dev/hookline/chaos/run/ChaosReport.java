@@ -29,7 +29,10 @@ import java.util.TreeMap;
 /** The result of a run. Its fields form the JSON report; see chaos-tests/README.md#the-report. */
 public final class ChaosReport {
 
-  /** Maximum number of findings of one schedule. The failure dump has all findings. */
+  /**
+   * The maximum number of violations that the report lists for one schedule. The {@link
+   * FailureDump} lists all of them.
+   */
   private static final int MAX_FINDINGS = 50;
 
   private static final ObjectMapper JSON =
@@ -94,7 +97,9 @@ public final class ChaosReport {
     }
   }
 
-  /** Creates an empty report for the commit of a checkout. */
+  /**
+   * Creates an empty report, which records the git commit that is checked out in {@code checkout}.
+   */
   public ChaosReport(long firstSeed, Path checkout) {
     this.seed = firstSeed;
     this.commit = GitVersion.of(checkout);
@@ -132,7 +137,6 @@ public final class ChaosReport {
     result.inconclusive.forEach(reason -> addInconclusive(result.seed, reason, reproduce));
   }
 
-  /** Adds the results of the mutants. */
   public void add(List<Trial> trials) {
     for (Trial trial : trials) {
       mutants.total++;
@@ -168,7 +172,6 @@ public final class ChaosReport {
     return tested && inconclusive.isEmpty() && complete ? ExitCode.OK : ExitCode.ERROR;
   }
 
-  /** Formats the report as JSON. */
   public String json() {
     ObjectNode json = JSON.valueToTree(this);
     ObjectNode recovery = json.putObject("recovery_seconds");
@@ -191,7 +194,6 @@ public final class ChaosReport {
         .put("max", Collections.max(sorted));
   }
 
-  /** Writes the JSON to a file. */
   public void write(Path file) {
     try {
       Files.createDirectories(file.toAbsolutePath().getParent());

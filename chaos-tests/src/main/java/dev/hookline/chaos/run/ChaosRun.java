@@ -14,9 +14,9 @@ import java.util.function.Consumer;
 import java.util.function.LongFunction;
 
 /**
- * Runs schedules one after the other on a shared stack. It replaces the stack when a schedule does
- * not pass or has lost data, when the next schedule needs another number of brokers, and when the
- * history grows large.
+ * Runs fault schedules one after the other, reusing the running stack. It starts a new stack after
+ * 25 schedules, after a schedule that did not pass or that destroyed data, and when the next
+ * schedule needs a different number of Kafka brokers.
  */
 public final class ChaosRun {
 
@@ -34,7 +34,7 @@ public final class ChaosRun {
   private long firstSeed;
   private long rows;
 
-  /** Creates a run. {@code schedules} maps each seed to its schedule. */
+  /** Creates a run. {@code schedules} generates a fault schedule from a random seed. */
   public ChaosRun(
       ChaosSettings settings, LongFunction<Schedule> schedules, Consumer<String> progress) {
     this.settings = settings;

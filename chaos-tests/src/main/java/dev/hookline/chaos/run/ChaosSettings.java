@@ -9,8 +9,8 @@ import java.util.Optional;
 /**
  * The options of a run. All paths are absolute.
  *
- * @param seed the seed of the first schedule; the following ones count up
- * @param maxDuration no schedule starts after this time
+ * @param seed the random seed of the first fault schedule; each further schedule adds 1
+ * @param maxDuration no schedule starts once the run has lasted this long
  * @param hosts whether each process has a host of its own
  * @param root the checkout
  * @param dist the built distribution

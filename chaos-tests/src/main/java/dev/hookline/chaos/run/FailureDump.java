@@ -58,7 +58,10 @@ final class FailureDump {
         findings, "the findings", () -> Files.write(directory.resolve("findings.txt"), findings));
   }
 
-  /** Runs one step of the dump. A failure becomes a finding, so that the other steps still run. */
+  /**
+   * Runs one step of the dump. If the step fails, its error is added to {@code findings}, and the
+   * other steps still run.
+   */
   private static void attempt(List<String> findings, String description, Action action) {
     try {
       action.run();

@@ -13,7 +13,7 @@ public final class FaultKinds {
 
   /**
    * All kinds of fault that run without {@code --hosts}. Do not reorder them, because the order
-   * determines which schedule a seed generates.
+   * determines which schedule a random seed generates.
    */
   public static final List<FaultKind> ALL = load();
 

@@ -21,8 +21,8 @@ final class RowFlow {
   private static final Duration MAX_GAP = Duration.ofSeconds(15);
 
   /**
-   * How long after a fault a stall may begin, because rows that were already in flight may still
-   * arrive.
+   * How long after a fault a gap between rows may begin and still be attributed to that fault. The
+   * gap can begin late, because rows that were in flight still arrive.
    */
   private static final Duration MAX_STALL_DELAY = Duration.ofSeconds(30);
 

@@ -13,12 +13,12 @@ import java.util.Random;
 import java.util.Set;
 
 /**
- * A sequence of faults that is generated from one seed. Consecutive seeds cycle through the kinds
- * of fault for their first fault, so that every kind gets its turn.
+ * A sequence of faults that is generated from a random seed. Schedules with consecutive seeds begin
+ * with different kinds of fault in turn, so that a long run covers every kind.
  *
  * @param brokers the number of brokers that the stack needs: 1 or 3
- * @param minTraffic the minimum duration of the traffic, which also continues until the last fault
- *     is healed
+ * @param minTraffic the minimum duration of the traffic; it lasts at least until the last fault is
+ *     healed
  */
 public record Schedule(
     long seed,
@@ -29,7 +29,7 @@ public record Schedule(
 
   private static final int DELIVERIES_PER_SECOND = 20;
 
-  /** The length of a cycle of seeds, of which the last two run on three brokers. */
+  /** Of this many schedules with consecutive seeds, the last two run on three Kafka brokers. */
   private static final int CYCLE = 25;
 
   private static final long SHUFFLE_SEED = 7;
@@ -104,12 +104,10 @@ public record Schedule(
     return steps;
   }
 
-  /** Returns the faults of all steps. */
   public List<Fault> faults() {
     return steps.stream().flatMap(step -> step.faults().stream()).toList();
   }
 
-  /** Returns this schedule without the given kinds. */
   public Schedule without(Set<FaultKind> kinds) {
     List<ScheduleStep> remaining = new ArrayList<>();
     for (ScheduleStep step : steps) {

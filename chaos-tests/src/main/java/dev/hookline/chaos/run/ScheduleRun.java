@@ -61,8 +61,8 @@ final class ScheduleRun {
   private static final Duration RESPONSE_TIMEOUT = Duration.ofMinutes(5);
 
   /**
-   * How long the job may hold back a changed hourly window, which is one timer period plus one
-   * flush interval.
+   * How long the job may take to write an updated count of hourly activity, which is one timer
+   * period plus one flush interval.
    */
   private static final Duration MAX_FLUSH_DELAY = Duration.ofSeconds(8);
 
@@ -200,7 +200,10 @@ final class ScheduleRun {
     }
   }
 
-  /** Waits for a checkpoint that was triggered after all of the faults. */
+  /**
+   * Waits for a checkpoint that was triggered after the faults, and returns the time that the
+   * recovery took. On a timeout, records a violation and returns empty.
+   */
   private Optional<Duration> awaitRecovery(List<FaultResult> faults) {
     Instant start = Collections.max(faults.stream().map(FaultResult::recoveryStart).toList());
     try {
@@ -215,8 +218,8 @@ final class ScheduleRun {
   }
 
   /**
-   * Records the time until rows arrive again. If the job should recover during a long fault, it is
-   * a violation if the rows resume only after the fault was healed.
+   * Records how long after the faults ClickHouse gets new rows again. It is a violation if no rows
+   * come, or if they come only after the healing of a long fault that the job should survive.
    */
   private void measureRowFlow(List<FaultResult> faults, RowFlowMonitor rows) {
     String kinds =
@@ -322,8 +325,8 @@ final class ScheduleRun {
   }
 
   /**
-   * Waits until the job has written all records in Kafka, as the audit does. Returns empty on
-   * success, or what was still missing at the timeout.
+   * Waits until the job has written all of Kafka's records to ClickHouse. Returns empty on success,
+   * or a description of what was still missing at the timeout.
    */
   private Optional<String> awaitDrain() throws InterruptedException {
     try (WebhookLog topic = stack.openLog()) {

@@ -10,21 +10,24 @@ import java.util.List;
 import java.util.Optional;
 import redis.clients.jedis.Jedis;
 
-/** Checks that checkpoint size, Redis keys and memory stay below their limits. */
+/**
+ * Checks that the checkpoint size, the number of Redis keys, and the memory of the gateways and of
+ * Flink stay below their limits.
+ */
 final class StateBounded {
 
   private static final String NAME = "StateBounded";
   private static final long MIB = 1 << 20;
 
   /**
-   * The fixed allowance of a checkpoint, for metadata, offsets and rows in flight. StateBoundedTest
-   * has the measured sizes.
+   * The checkpoint size that is allowed regardless of the number of events, for metadata, offsets
+   * and rows in flight. {@code StateBoundedTest} lists the measured sizes.
    */
   private static final long CHECKPOINT_BASE_BYTES = 4 * MIB;
 
   /**
-   * The checkpoint allowance for each event. An event normally takes 90 bytes, and up to 210
-   * between a rescaling and the next compaction.
+   * The additional checkpoint size that is allowed for each event. An event normally takes 90
+   * bytes, and up to 210 between a rescaling and the next compaction.
    */
   private static final long CHECKPOINT_BYTES_PER_EVENT = 512;
 
@@ -38,8 +41,8 @@ final class StateBounded {
   private StateBounded() {}
 
   /**
-   * Checks the sizes in a stack whose job has caught up. Each event may have one key in Redis and
-   * one in Flink's state.
+   * Returns a violation for each size above its limit. The limits for the checkpoint and for Redis
+   * grow with the number of events. The job must have caught up.
    */
   static List<Violation> check(MonitoredStack monitored, long events) throws IOException {
     List<Violation> violations = new ArrayList<>();

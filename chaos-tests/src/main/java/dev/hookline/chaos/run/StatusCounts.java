@@ -6,7 +6,7 @@ import dev.hookline.chaos.checker.StallIsReported;
 import dev.hookline.chaos.checker.StatusSample.State;
 
 /**
- * Statistics about the status samples of a run, for the report.
+ * Statistics about the samples of Hookline's status report that were taken during a chaos run.
  *
  * @param unknown the samples for which the console or ClickHouse did not respond
  * @param claimsChecked the samples whose "counted until" covered an accepted event

@@ -21,8 +21,8 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Consumer;
 
 /**
- * Samples the console's status every few seconds for {@code LiveObservations}, and logs each
- * change.
+ * Samples the console's status report every few seconds, and logs each change. The samples are
+ * checked later as {@code LiveObservations}.
  */
 final class StatusMonitor implements AutoCloseable {
 

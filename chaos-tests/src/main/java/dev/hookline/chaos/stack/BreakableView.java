@@ -4,12 +4,13 @@ import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
 
 /**
- * A materialized view that counts events and can be switched to throw an error. Its target table is
- * keyed by block, as a user's table must be, so a retried insert changes nothing.
+ * A materialized view that counts events and can be switched to throw an error. As Hookline
+ * requires of users' views, its target table has {@code ingest_block} in its key, so a retried
+ * insert does not change the counts.
  */
 public final class BreakableView {
 
-  /** The target table. */
+  /** The table to which the view writes its counts. */
   public static final String TARGET = "chaos_counted";
 
   /** The message with which the view throws. */
@@ -51,7 +52,10 @@ public final class BreakableView {
         SETTINGS insert_deduplicate = 0""");
   }
 
-  /** Makes every insert of events fail after the table has stored its rows. */
+  /**
+   * Makes the view throw, so that each insert into {@code normalized_events} fails after its rows
+   * have been stored.
+   */
   public void startFailing() {
     execute("INSERT INTO chaos_switch VALUES (0, 1)");
   }
@@ -61,7 +65,10 @@ public final class BreakableView {
     execute("TRUNCATE TABLE chaos_switch");
   }
 
-  /** Returns the number of blocks whose count differs between the table and the view. */
+  /**
+   * Returns the number of insert blocks for which the view's count differs from the number of rows
+   * in {@code normalized_events}.
+   */
   public long differingBlocks() {
     String query =
         """

@@ -62,14 +62,14 @@ public final class ChaosStack implements AutoCloseable {
   public static final int GATEWAYS = 2;
 
   /**
-   * The name of the worker's proxy to ClickHouse. It is separate so that faults meant for the job
-   * hit the job's inserts.
+   * The name of the worker's proxy to ClickHouse. The worker does not share the job's proxy, so
+   * that it cannot trigger a fault that is meant for one of the job's inserts.
    */
   public static final String WORKER_PROXY = "worker";
 
   /**
-   * The size of ClickHouse's small disk. Inserts need 256 MiB of free space, and 20 schedules write
-   * about as much.
+   * The size of the {@link SmallDisk} for ClickHouse's data. Inserts need 256 MiB of free space,
+   * and 20 fault schedules write about another 256 MiB.
    */
   private static final int SMALL_DISK_MIB = 1024;
 
@@ -312,7 +312,6 @@ public final class ChaosStack implements AutoCloseable {
     return job;
   }
 
-  /** Returns the client for Flink's REST API. */
   public FlinkClient flink() {
     return flink;
   }
@@ -341,7 +340,7 @@ public final class ChaosStack implements AutoCloseable {
     }
   }
 
-  /** Returns a ClickHouse client with the writer's rights. */
+  /** Returns a client of ClickHouse's writer user. */
   public ClickHouseClient sql() {
     return sql(MigrationSettings.WRITER, Password.WRITER);
   }

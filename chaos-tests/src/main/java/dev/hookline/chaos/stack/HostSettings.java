@@ -10,9 +10,9 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * The simulated hosts of a stack, and the Kafka and Flink settings used on them. The local stack
- * shortens timeouts to restart quickly, whereas these settings match a real cluster, with Kafka's
- * defaults and the Helm chart's options for Flink.
+ * Creates the simulated hosts of a stack, and provides the Kafka and Flink settings for them.
+ * Unlike the local stack's shortened timeouts, these settings match a real cluster: Kafka's
+ * defaults, and the Helm chart's options for Flink.
  */
 final class HostSettings {
 

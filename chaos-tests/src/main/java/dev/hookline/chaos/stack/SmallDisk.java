@@ -11,7 +11,10 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 
-/** An in-memory file system that can be filled to its last byte. It needs the right to mount. */
+/**
+ * An in-memory file system that can be filled to its last byte. The process needs permission to
+ * mount a tmpfs.
+ */
 public final class SmallDisk implements AutoCloseable {
 
   private static final String FILLER = "filler";

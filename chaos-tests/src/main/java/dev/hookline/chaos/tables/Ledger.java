@@ -4,9 +4,9 @@ import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
 
 /**
- * A table in which a materialized view records the block and the identity of every inserted event,
- * so that the checkers can see the input that a user's materialized view would get. It exists only
- * in chaos runs.
+ * A table that records every row that materialized views on {@code normalized_events} receive, as
+ * the row's insert block and event identity. It shows the checkers what a user's view would have
+ * counted, and exists only in chaos runs.
  *
  * <p>It is read without FINAL and with a {@link MergeBlocker}, so duplicates stay visible. Only
  * duplicates within one insert are removed, and {@code ViewsAgree} finds those.

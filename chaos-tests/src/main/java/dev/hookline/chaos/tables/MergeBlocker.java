@@ -6,13 +6,13 @@ import java.util.List;
 
 /**
  * Keeps merges from removing duplicates before the checkers see them. {@code SYSTEM STOP MERGES}
- * does not survive a restart, so table settings make every part too large to merge.
+ * does not survive a restart, so it instead lowers the tables' maximum merge size to one byte.
  */
 public final class MergeBlocker {
 
   /**
-   * The statement that blocks merges. It also raises the limit of 3,000 parts, because every insert
-   * then adds a part that stays.
+   * The statement that blocks merges. It also raises ClickHouse's limit of 3,000 parts, because
+   * without merges every insert adds a part.
    */
   private static final String BLOCK_MERGES =
       """

@@ -15,7 +15,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/** Reads the status and, if it is green, looks for accepted events without a row. */
+/**
+ * Reads Hookline's status report and, if it is green, looks for accepted events that have no row in
+ * ClickHouse.
+ */
 public final class StatusSampler {
 
   private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(20);
@@ -29,7 +32,7 @@ public final class StatusSampler {
       SELECT concat(org, ':', source, ':', event_id) FROM normalized_events
       UNION ALL SELECT concat(org, ':', source, ':', event_id) FROM rejected_events""";
 
-  /** Reads the status as the page shows it. */
+  /** Reads the overall status that the web page shows. */
   public interface StatusSource {
     Completeness read() throws IOException;
   }
@@ -38,7 +41,7 @@ public final class StatusSampler {
   private final ClickHouseClient clickHouse;
   private final Supplier<SenderHistory> history;
 
-  /** Creates a sampler. The client needs the writer's rights. */
+  /** Creates a sampler. The client must be that of ClickHouse's writer user. */
   public StatusSampler(
       StatusSource status, ClickHouseClient clickHouse, Supplier<SenderHistory> history) {
     this.status = status;
@@ -47,7 +50,7 @@ public final class StatusSampler {
   }
 
   /**
-   * Takes a sample, whose state is unknown if a server does not respond.
+   * Takes a sample, whose state is {@code UNKNOWN} if a server does not respond.
    *
    * @param clock the senders' clock, because a server's clock may be wrong
    */

@@ -145,9 +145,9 @@ public final class TablesReader {
   }
 
   /**
-   * Reads the average review latency for each person and hour, with NaN for NULL. Two invalid cases
-   * are returned as infinity, which equals no expected average: a value that JSON cannot represent
-   * (a count of 0 must give NULL), and an hour with several rows.
+   * Reads the average review latency for each person and hour, with NaN for NULL. To fail the
+   * check, it returns infinity if the view has several rows for a person and hour, or if the
+   * average is not a finite number.
    */
   private Map<PersonCell, Double> averages() {
     Map<PersonCell, Double> cells = new HashMap<>();

@@ -32,8 +32,8 @@ import java.util.random.RandomGenerator;
 import java.util.random.RandomGeneratorFactory;
 
 /**
- * Generates deliveries with their expected results. The seed decides everything but the times,
- * which follow the clock. Not thread-safe.
+ * Generates deliveries with their expected results. The same random seed gives the same deliveries,
+ * except for their timestamps, which come from the clock. Not thread-safe.
  *
  * <p>Some deliveries are also sent to another organisation, with the same id and bytes. They must
  * count as two events.
@@ -90,7 +90,7 @@ public final class ChaosWorkload implements Supplier<ScheduledDelivery> {
       int due, String org, String id, String contentType, ExpectedEvent event) {}
 
   /**
-   * Creates a workload. Different seeds share no identity.
+   * Creates a workload. Workloads with different random seeds have no event id in common.
    *
    * @param secrets maps organisation and source to the webhook's secret
    */
@@ -134,7 +134,7 @@ public final class ChaosWorkload implements Supplier<ScheduledDelivery> {
     return validDelivery(ORGS.get(org), id, contentType, event);
   }
 
-  /** Maps a number from 3 to 99 to the kind of event. */
+  /** Generates an event whose kind is selected by {@code draw}, a random number from 3 to 99. */
   private ExpectedEvent nextEvent(int draw, String id) {
     if (draw < 5) {
       return random.nextInt(4) == 0 ? jira.unreadable(id) : github.unreadable(id);
@@ -223,7 +223,7 @@ public final class ChaosWorkload implements Supplier<ScheduledDelivery> {
 
   /**
    * Generates a deployment or incident report with one of ten ids. Its time is moved into the past,
-   * because the API rejects future times.
+   * because Hookline's {@code api} source rejects future times.
    */
   private ExpectedEvent report(String type, String id) {
     long time = times.next() - Duration.ofDays(4).toMillis();
@@ -308,7 +308,9 @@ public final class ChaosWorkload implements Supplier<ScheduledDelivery> {
         pause);
   }
 
-  /** Maps a number from 0 to 99 to the kind of duplicate. */
+  /**
+   * Selects when, if at all, a delivery is repeated. {@code draw} is a random number from 0 to 99.
+   */
   private static Repeat repeat(int draw) {
     if (draw < 3) {
       return Repeat.AT_ONCE;
@@ -319,8 +321,8 @@ public final class ChaosWorkload implements Supplier<ScheduledDelivery> {
   }
 
   /**
-   * Returns the request as a second webhook would send it. Only GitHub keeps the delivery id, so
-   * the other sources get a new one.
+   * Returns the request as it would arrive through a second webhook that reports the same event.
+   * For GitHub it keeps its delivery id; for other sources it gets a new one.
    */
   private static Request fromSecondHook(DeliverySpec spec, Request request) {
     return switch (spec.source()) {

@@ -9,8 +9,8 @@ import java.util.Locale;
 import java.util.random.RandomGenerator;
 
 /**
- * Generates event times. Most are recent, many lie on an hour boundary, some are days old or at the
- * limit of lateness, and a few are in the future.
+ * Generates event times. Most are recent, many lie on an hour boundary, some are days old or on the
+ * verge of counting as late, and a few are in the future.
  */
 final class EventTimeGenerator {
 

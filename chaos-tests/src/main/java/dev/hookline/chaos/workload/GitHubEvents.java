@@ -83,8 +83,9 @@ final class GitHubEvents {
   }
 
   /**
-   * Generates an event for one of the object tables that the {@link #counted} events leave empty,
-   * taking the tables in turn. Every object is new, so no later version can hide a lost row.
+   * Generates an event that creates an object such as a commit, a deployment or a release, cycling
+   * through the kinds that {@link #counted} does not create. Every object is new, so a lost row
+   * cannot be hidden by a later version of the same object.
    */
   ExpectedEvent objectEvent(String id) {
     Play play = new Play(id);
@@ -105,7 +106,10 @@ final class GitHubEvents {
         GITHUB, "ping", JsonNodeFactory.instance.objectNode().put("zen", id), 0);
   }
 
-  /** Generates a counted event with a string or an array in place of its main object. */
+  /**
+   * Generates an event that the job must reject, because its main object, such as {@code
+   * pull_request}, is replaced by a string or an array.
+   */
   ExpectedEvent unreadable(String id) {
     ExpectedEvent event = counted(id);
     ObjectNode body = event.body();
@@ -201,7 +205,10 @@ final class GitHubEvents {
       return event("pull_request", "/pull_request", "updated_at");
     }
 
-    /** Generates an event whose body has a time, but for whose type the job knows no time field. */
+    /**
+     * Generates an event of a type from which the job reads no event time, although its body
+     * contains timestamps.
+     */
     ExpectedEvent withoutKnownTime(String eventType) {
       ObjectNode body = openIssue().body().put("action", "created").put("ref", "main");
       putTime(body.without("issue"), "created_at", time);
@@ -250,7 +257,10 @@ final class GitHubEvents {
       return repository.pullRequest(author, openedAt, id, commit());
     }
 
-    /** Takes the latest body of a type, and writes the event time into one field of one object. */
+    /**
+     * Creates an event from the simulator's latest body of this type, and writes the event time
+     * into {@code timeField} of the JSON object at {@code objectPointer}.
+     */
     private ExpectedEvent event(String eventType, String objectPointer, String timeField) {
       ObjectNode body = bodies.latest(eventType, id);
       putTime(body.withObject(objectPointer), timeField, time);
@@ -272,8 +282,8 @@ final class GitHubEvents {
     }
 
     /**
-     * Replaces the event's sender with another user, to check that the sender is not the one who is
-     * credited.
+     * Replaces the payload's {@code sender} with an unrelated user, to check that the job does not
+     * take the credited person from that field.
      */
     private ExpectedEvent sentByBystander(ExpectedEvent event) {
       event

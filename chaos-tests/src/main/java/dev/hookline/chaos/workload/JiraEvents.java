@@ -91,7 +91,10 @@ final class JiraEvents {
     return ExpectedEvent.reject(JIRA, eventType, body.put("webhookEvent", eventType));
   }
 
-  /** Takes the latest body of a type, and writes the event time into one field of one object. */
+  /**
+   * Creates an event from the simulator's latest body of this type, and writes the event time into
+   * {@code timeField} of the JSON object at {@code objectPointer}.
+   */
   private ExpectedEvent event(
       String eventType, String id, String objectPointer, String timeField, long time) {
     ObjectNode body = bodies.latest(eventType, id);

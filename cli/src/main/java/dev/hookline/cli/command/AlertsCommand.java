@@ -39,8 +39,8 @@ import picocli.CommandLine.Parameters;
 public final class AlertsCommand extends InstallationCommand {
 
   /**
-   * Prints the state of each alert rule. The states come from the worker, because its environment
-   * variables may differ from this command's.
+   * Asks the worker for the state of each alert rule, and prints it. The rules are not evaluated
+   * here, because the worker may run them with other environment variables.
    */
   @Override
   public Integer call() {
@@ -136,9 +136,9 @@ public final class AlertsCommand extends InstallationCommand {
     }
 
     /**
-     * Runs the rule again, and returns whether all its messages have different ids than in the
-     * first run, which means that the rule would alert at every run. It waits a second first,
-     * because ClickHouse's {@code now()} has a resolution of one second.
+     * Runs the rule a second time, and returns whether it produces only messages whose ids are not
+     * in {@code firstIds}. Such a rule would alert again on every run. The method sleeps for a
+     * second first, so that ClickHouse's {@code now()} has changed.
      */
     boolean changesAllIds(RuleQuery query, Set<UUID> firstIds) throws InterruptedException {
       if (firstIds.isEmpty()) {

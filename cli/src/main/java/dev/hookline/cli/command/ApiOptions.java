@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
-/** The options of the commands that read a provider's API. */
+/** The options of the commands that call the API of a provider such as GitHub. */
 public final class ApiOptions {
   @Option(names = "--org", description = "The organisation, as it appears in the webhook URL.")
   private Optional<String> org = Optional.empty();
@@ -25,8 +25,9 @@ public final class ApiOptions {
   private Optional<Path> file = Optional.empty();
 
   /**
-   * Loads the API settings. If they have no credentials for the source, the credentials that {@code
-   * hookline connect} has stored are used.
+   * Loads the settings for the providers' APIs, by default from {@code apis.yaml}. If they contain
+   * no credentials for GitHub or GitLab as the {@code source}, those stored by {@code hookline
+   * connect} are used.
    */
   public ApiConfig load(CliContext context, String source) {
     ApiConfig config =
@@ -62,8 +63,8 @@ public final class ApiOptions {
   }
 
   /**
-   * Returns the organisation from {@code --org}, or else from the settings. Fails if it is missing
-   * or invalid.
+   * Returns the value of {@code --org}, which defaults to the organisation in the settings. Fails
+   * if neither is set, or if the name is invalid.
    */
   public String org(ApiConfig config) {
     String name =

@@ -23,7 +23,10 @@ final class AuditPrinter {
     this.out = out;
   }
 
-  /** Prints the interim result for the events, before the application's check has run. */
+  /**
+   * Prints the interim result of comparing Kafka's events with ClickHouse, while the audit of the
+   * delivery metrics is still to come.
+   */
   void printEvents(AuditReport events) {
     printDetails(events);
     out.accept(verdict("event audit", events));

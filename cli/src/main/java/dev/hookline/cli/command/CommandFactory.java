@@ -15,7 +15,6 @@ public final class CommandFactory implements IFactory {
   private final IFactory defaultFactory = CommandLine.defaultFactory();
   private final CliContext context;
 
-  /** Creates a factory that passes this context to every command. */
   public CommandFactory(CliContext context) {
     this.context = context;
   }

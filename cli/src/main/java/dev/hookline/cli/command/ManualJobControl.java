@@ -12,8 +12,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
- * Asks the operator to stop and start the job, and polls Flink's REST API until each step has
- * happened. {@code hookline recover} uses it where no plugin can control the job.
+ * Asks the operator to stop and start the Flink job by hand, and polls Flink's REST API until that
+ * has happened. {@code hookline recover} uses it if it cannot control the job itself.
  */
 final class ManualJobControl implements JobControl {
 
@@ -79,8 +79,8 @@ final class ManualJobControl implements JobControl {
   }
 
   /**
-   * Returns whether the job has completed a checkpoint, and fails if it has restored one. Both
-   * facts come from the same response, so that a failed request cannot hide a restore.
+   * Returns whether the restarted job has completed a checkpoint. Fails if the job was restored
+   * from an old checkpoint, because a recovery needs it to start without state.
    */
   private boolean hasCheckpointedWithoutState() {
     Optional<FlinkClient.Checkpoints> checkpoints = flink.checkpoints().value();
@@ -96,8 +96,9 @@ final class ManualJobControl implements JobControl {
   }
 
   /**
-   * Fails if the job's state cannot be read, unless the operator has confirmed that Flink is down.
-   * A stopped JobManager cannot be told apart from a wrong address.
+   * Fails if Flink's REST API does not report the job's status, unless the operator has passed
+   * {@code --flink-is-down}. Without that confirmation, the address may be wrong and the job still
+   * writing.
    */
   private void requireKnownState() {
     FlinkResult<FlinkClient.Job> job = flink.job();

@@ -135,9 +135,9 @@ public final class OutboxCommand {
   }
 
   /**
-   * Returns whether the body of a queued event may be printed, which is not the case if it names an
-   * erased person. An erasure rewrites the messages of alert rules, but it cannot rewrite events,
-   * which must keep their body until they are sent.
+   * Returns whether the body of an event in the outbox may be printed. Returns false, and logs why,
+   * if the body names a person whose data was erased, or if the list of erasures cannot be read.
+   * The check is needed because {@code hookline erase} does not rewrite unsent events.
    */
   private boolean mayShowEvent(Options options, ObjectNode event, String body) {
     Terminal terminal = context.terminal(options.json);

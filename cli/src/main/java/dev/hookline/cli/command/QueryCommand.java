@@ -81,8 +81,9 @@ public final class QueryCommand extends InstallationCommand {
   }
 
   /**
-   * Returns the auditor's client, restricted to the analyst's memory limit. The auditor's own limit
-   * is higher, because it must allow for a large audit.
+   * Returns a client for ClickHouse's auditor user. If the analyst user has a lower {@code
+   * max_memory_usage_for_user}, as on the local stack, the client's queries are limited to that
+   * much memory.
    */
   private static ClickHouseClient limitedAuditor(Installation installation) {
     Sql limit = Sql.of("SELECT getSetting('max_memory_usage_for_user')");

@@ -94,8 +94,8 @@ public final class RebuildCommand extends JsonCommand {
   }
 
   /**
-   * Refills and corrects the user's tables, and returns a message for each table that still lacks
-   * rows.
+   * Inserts the missing rows of the user-defined tables, and corrects wrong values. Returns a
+   * message for each table that is still incomplete.
    */
   private static List<String> rebuildTables(Installation installation, Terminal terminal) {
     UserTables tables = new UserTables(installation.requireWriter());

@@ -233,8 +233,8 @@ public final class RecoverCommand extends JsonCommand {
   }
 
   /**
-   * Describes the remaining losses and what to do about them, without recommending the backup that
-   * this recovery has just restored.
+   * Describes which data is still lost after the recovery, and what the user can do. The advice
+   * never suggests the backup that was just restored.
    */
   private static String describe(StoredLosses losses, Optional<Backup> restored) {
     String untried = losses.lastIntactBackup();

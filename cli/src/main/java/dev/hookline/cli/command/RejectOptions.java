@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The options that select rejects. */
+/** The options with which {@code hookline rejects} selects rejected events. */
 final class RejectOptions {
 
   @Parameters(
@@ -43,8 +43,8 @@ final class RejectOptions {
   }
 
   /**
-   * Returns the filter for a subcommand that changes rejects. It fails if no rejects are selected,
-   * so that all of them are only changed with an explicit {@code --all}.
+   * Returns the filter for a subcommand that changes rejected events. Fails if the user gave no
+   * selection, so that changing all of them takes an explicit {@code --all}.
    */
   RejectFilter explicitFilter() {
     if (ids.isEmpty() && !all && reason == null && org == null) {

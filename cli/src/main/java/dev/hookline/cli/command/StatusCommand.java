@@ -80,8 +80,8 @@ public final class StatusCommand extends JsonCommand {
   }
 
   /**
-   * Adds warnings about payloads, ids and times that could not be read. These counts are queried
-   * here rather than in {@link Status}, which the console reads every second.
+   * Adds warnings about stored events whose payload, id or time could not be read. The queries are
+   * not part of {@link Status}, because the web page reads that every second.
    */
   private static void warnOfUnreadableData(
       Status status, Installation installation, List<String> warnings) {

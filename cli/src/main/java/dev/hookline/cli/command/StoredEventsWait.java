@@ -15,8 +15,8 @@ public final class StoredEventsWait {
   private StoredEventsWait() {}
 
   /**
-   * Waits for the job to catch up. Fails if the outbox holds events, or if the job does not catch
-   * up in time.
+   * Waits up to five minutes until the Flink job has stored the events that are in Kafka. Fails
+   * after that time, or at once if events are still waiting in the outbox.
    */
   public static void run(Installation installation, Terminal terminal) throws InterruptedException {
     try (Progress progress = terminal.progress("job")) {

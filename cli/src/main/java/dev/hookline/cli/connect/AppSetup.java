@@ -39,7 +39,7 @@ final class AppSetup {
   private final Map<String, String> environment;
 
   /**
-   * Stores the arguments without contacting any server.
+   * Prepares the setup of a GitHub App for {@code owner}, a GitHub organisation or user.
    *
    * @param url the gateway's public address
    */
@@ -129,8 +129,8 @@ final class AppSetup {
   }
 
   /**
-   * Sets the App's webhook URL and secret, waits until the App is installed and one of its
-   * deliveries is stored, and returns the exit code.
+   * Sets the GitHub App's webhook URL and secret. Then waits until the App is installed, and until
+   * one of its deliveries has reached ClickHouse. Returns exit code 0, or throws after a timeout.
    */
   int finish(Duration timeout, String workerNote) throws InterruptedException {
     ConnectionStore store = connection.store();

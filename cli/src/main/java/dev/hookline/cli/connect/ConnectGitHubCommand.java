@@ -132,8 +132,8 @@ public class ConnectGitHubCommand extends InstallationCommand {
   }
 
   /**
-   * Connects GitHub with an API token instead of webhooks, and returns the exit code. The default
-   * returns empty, which means that a token alone is of no use, so the setup of the App continues.
+   * Lets a subclass connect GitHub with an API token instead of a GitHub App. Returns the exit
+   * code, or empty to continue with the setup of the App. The default returns empty.
    */
   protected OptionalInt connectWithToken(
       ConnectSession connection, URI api, String owner, Secret token, Duration timeout)

@@ -52,8 +52,8 @@ public abstract class ConnectSecretCommand extends InstallationCommand {
   }
 
   /**
-   * Returns the secrets to store. Stored secrets are kept, because the provider may already use
-   * them, so a new secret is generated only if there is none.
+   * Returns the webhook secrets to store: the existing ones, because the sender may already use
+   * them, or a newly generated one if there are none.
    */
   List<Secret> secrets(List<Secret> stored) {
     return stored.isEmpty() ? List.of(newSecret()) : stored;
@@ -63,7 +63,10 @@ public abstract class ConnectSecretCommand extends InstallationCommand {
     return source;
   }
 
-  /** Returns the user's description of the source, keyed by the source's name, or an empty map. */
+  /**
+   * Returns the description of a user-defined custom source, keyed by the source's name. The map is
+   * empty for other sources.
+   */
   Map<String, SourceDescription> descriptions() {
     return Map.of();
   }

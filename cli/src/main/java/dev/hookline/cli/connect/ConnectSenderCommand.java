@@ -59,8 +59,8 @@ class ConnectSenderCommand extends ConnectSecretCommand {
   }
 
   /**
-   * Adds a subcommand for Standard Webhooks and for each built-in custom source. The help lists
-   * only their names, in its footer.
+   * Adds a {@code connect} subcommand for Standard Webhooks and for each built-in custom source,
+   * such as Stripe. The help mentions these subcommands only in its footer.
    */
   static void addAll(CommandLine connect, CliContext context) {
     Map<String, Help> described = connect.getHelp().subcommands();
@@ -90,7 +90,10 @@ class ConnectSenderCommand extends ConnectSecretCommand {
             "%nIt is safe to run 'connect' again. See docs/connect/providers.md.");
   }
 
-  /** Returns whether a run without {@code --secret} generates the first secret. */
+  /**
+   * Returns whether the command generates a secret if none is stored and {@code --secret} is not
+   * given.
+   */
   boolean generatesSecret() {
     return true;
   }
@@ -117,8 +120,8 @@ class ConnectSenderCommand extends ConnectSecretCommand {
   }
 
   /**
-   * Returns the setup instructions in the resource {@code SOURCE.txt}, if it exists. Built-in
-   * sources that are not configured as a webhook, such as the analytics SDKs, have one.
+   * Returns the setup instructions from the class path resource that is named after the source, or
+   * empty if there is none. Only sources with an unusual setup, such as analytics SDKs, have one.
    */
   private Optional<String> shippedInstructions() {
     try (InputStream in = ConnectSenderCommand.class.getResourceAsStream(source() + ".txt")) {

@@ -53,7 +53,7 @@ public final class ConnectSession implements AutoCloseable {
   private final FileChannel lock;
 
   /**
-   * Stores the arguments without contacting any server.
+   * Creates a session that takes over the file lock which {@link #open} has acquired.
    *
    * @param local whether the gateway reads the connection store directly; if not, the user must
    *     copy the connection file
@@ -73,12 +73,10 @@ public final class ConnectSession implements AutoCloseable {
     this.lock = lock;
   }
 
-  /** Returns the organisation and the source. */
   public ConnectionStore.Key key() {
     return key;
   }
 
-  /** Returns the store that the connection is written to. */
   public ConnectionStore store() {
     return store;
   }
@@ -100,8 +98,8 @@ public final class ConnectSession implements AutoCloseable {
   }
 
   /**
-   * Opens a session and takes its lock. It also starts the local stack if necessary, and replaces
-   * the demo's secrets, which are public.
+   * Opens a session and takes its file lock. It also starts the local stack if necessary, and
+   * replaces the demo's publicly known webhook secrets with a private one.
    */
   static ConnectSession open(CliContext context, InstallationOption option, ConnectionStore.Key key)
       throws IOException {
@@ -148,7 +146,9 @@ public final class ConnectSession implements AutoCloseable {
     return new ConnectSession(key, store, installation, local, context.terminal(false), lock);
   }
 
-  /** Returns the stored secrets; empty before the first run. */
+  /**
+   * Returns the stored webhook secrets, or an empty list if the source has not been connected yet.
+   */
   public List<Secret> secrets() {
     return store.webhook(key).map(ConnectionStore.Webhook::secrets).orElse(List.of());
   }
@@ -158,7 +158,10 @@ public final class ConnectSession implements AutoCloseable {
     return store.read(key, ConnectedSecrets.DESCRIPTION, SourceDescription.class);
   }
 
-  /** Returns the public address of this connection, or else the address of any other connection. */
+  /**
+   * Returns the gateway's public URL as stored for this connection. Falls back to the URL stored
+   * for any other connection.
+   */
   Optional<String> knownUrl() {
     return urlOf(key)
         .or(() -> store.keys().stream().flatMap(other -> urlOf(other).stream()).findFirst());
@@ -169,8 +172,8 @@ public final class ConnectSession implements AutoCloseable {
   }
 
   /**
-   * Writes the connection file with the given additional sections. A rotated secret keeps its
-   * expiry time.
+   * Writes the connection file with the webhook secrets, the gateway's public URL and the given
+   * additional sections. A previous secret from a rotation is kept, with its expiry time.
    */
   public void save(List<Secret> secrets, Optional<String> url, ObjectNode sections) {
     List<String> values = secrets.stream().map(Secret::reveal).toList();

@@ -23,8 +23,8 @@ final class DeliveryCheck {
   private static final Duration REDELIVERY_INTERVAL = Duration.ofSeconds(30);
 
   /**
-   * The event types that are safe to redeliver, because no import creates them and so they cannot
-   * be counted twice.
+   * The GitHub event types that are always safe to redeliver. {@code hookline import} never creates
+   * events of these types, so a redelivery cannot duplicate an imported event.
    */
   private static final Set<String> PROBES = Set.of("ping", "installation");
 
@@ -56,7 +56,8 @@ final class DeliveryCheck {
   }
 
   /**
-   * Waits until the App is installed. Returns empty on success, and the problem after a timeout.
+   * Waits until the GitHub App is installed. Returns empty on success, or an error message after
+   * the timeout.
    */
   Optional<String> awaitInstallation(String owner, String installPage, Duration timeout)
       throws InterruptedException {
@@ -69,8 +70,8 @@ final class DeliveryCheck {
   }
 
   /**
-   * Requests a redelivery, and waits until a new delivery is stored. Returns empty on success, and
-   * the problem after a timeout.
+   * Requests a redelivery, and waits until a new delivery is stored. Returns empty on success, or
+   * an error message after the timeout.
    *
    * <p>Earlier attempts are ignored, because they may have gone to a different URL, and because
    * GitHub sends its first ping before the gateway has the secret.
@@ -106,8 +107,8 @@ final class DeliveryCheck {
   }
 
   /**
-   * Returns whether a delivery is safe to redeliver, because its type is one of {@link #PROBES} or
-   * because it was accepted and will be dropped as a duplicate.
+   * Returns whether a delivery is safe to redeliver. It is if its type is in {@link #PROBES}, or if
+   * the gateway has already accepted it, so that the second copy is dropped as a duplicate.
    */
   private static boolean isProbe(JsonNode attempt) {
     return PROBES.contains(attempt.path("event").asText())

@@ -28,8 +28,8 @@ final class GitLabAccess {
   }
 
   /**
-   * Returns an object with the connection file's {@code api} section, or an empty object if there
-   * is no token.
+   * Returns an object with the connection file's {@code api} section, or an empty object if no
+   * GitLab API token is known.
    */
   ObjectNode sections() {
     Optional<ApiConfig.GitLab> access;
@@ -49,8 +49,9 @@ final class GitLabAccess {
   }
 
   /**
-   * Returns the credentials from the settings, or else the stored ones. A new token is first tested
-   * against the API, so that an invalid token never replaces a working one.
+   * Returns the GitLab credentials from {@code apis.yaml} if they include a token, and otherwise
+   * those stored earlier. A token from the file is first tested against GitLab's API, so that an
+   * invalid token does not replace a working one.
    */
   private Optional<ApiConfig.GitLab> access() {
     Optional<ApiConfig.GitLab> stored =

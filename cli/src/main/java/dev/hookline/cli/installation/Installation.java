@@ -45,7 +45,8 @@ import java.util.function.Consumer;
  * @param gateway the URL to which webhooks are sent
  * @param admin the admin URL of each gateway, which serves {@code /readyz}
  * @param outbox the outbox's PostgreSQL database, if there is one
- * @param sync whether {@code migrate} configures a single-replica topic to sync each record to disk
+ * @param sync whether {@code hookline migrate} makes Kafka fsync each record of a single-replica
+ *     topic
  * @param flink the REST API of each JobManager
  * @param tables the directory with the definitions of the user's tables
  * @param backup where ClickHouse stores its backups
@@ -123,7 +124,9 @@ public record Installation(
     }
   }
 
-  /** Returns a client for the analyst user, which can only read and cannot see payloads. */
+  /**
+   * Returns a ClickHouse client for the analyst user, which is read-only and cannot see payloads.
+   */
   public ClickHouseClient analyst() {
     return client(ClickHouseConfig.ANALYST, clickhouse.analystPassword);
   }
@@ -133,8 +136,8 @@ public record Installation(
   }
 
   /**
-   * Returns a client for the auditor user, which can also read payloads. Falls back to the analyst
-   * if the auditor's password is not set.
+   * Returns a ClickHouse client for the auditor user, which may read payloads. Falls back to {@link
+   * #analyst} if the auditor's password is not set.
    */
   public ClickHouseClient auditor() {
     return clickhouse
@@ -148,7 +151,10 @@ public record Installation(
     return admin.all().get(0);
   }
 
-  /** Returns the address of each component that has one. */
+  /**
+   * Returns the addresses of the gateway, its admin port, Kafka, Flink, ClickHouse and, if
+   * configured, the worker.
+   */
   public Map<Component, String> endpoints() {
     Map<Component, String> endpoints = new EnumMap<>(Component.class);
     endpoints.put(Component.GATEWAY, gateway.toString());
@@ -160,7 +166,7 @@ public record Installation(
     return endpoints;
   }
 
-  /** Reads the status from all components. */
+  /** Queries the installation's servers, and returns their health and the state of the pipeline. */
   public Status status() {
     ClickHouseClient client = auditor().withTimeout(Duration.ofSeconds(10));
     return new StatusReader(Optional.of(gateway), admin, Optional.of(kafka), flink, client, worker)
@@ -173,34 +179,35 @@ public record Installation(
         kafka, new FlinkClient(flink), auditor(), () -> OutboxEvents.mayExist(outbox));
   }
 
-  /** Returns the writer's client, if its password is set. */
+  /** Returns a ClickHouse client for the writer user, or empty if its password is not set. */
   public Optional<ClickHouseClient> writer() {
     return clickhouse.writerPassword.map(password -> client(ClickHouseConfig.WRITER, password));
   }
 
   /**
-   * Returns an erasure service, which the caller must close. Fails if the writer's password is not
-   * set.
+   * Returns the service that erases personal data. The caller must close it. Fails if the password
+   * of ClickHouse's writer user is not set.
    */
   public ErasureService erasures() {
     return new ErasureService(requireWriter(), erasure, outbox);
   }
 
   /**
-   * Returns the filter that hides erased people in bodies that a command prints from Kafka or from
-   * the outbox.
+   * Returns a filter that detects payloads which name a person whose data was erased. Commands use
+   * it before they print a payload from Kafka or from the outbox.
    */
   public ErasureFilter erasureFilter() {
     return new ErasureFilter(analyst(), erasure);
   }
 
-  /** Returns the writer's client, or fails if its password is not set. */
+  /** Like {@link #writer}, but fails if the password is not set. */
   public ClickHouseClient requireWriter() {
     return client(ClickHouseConfig.WRITER, requireWriterPassword());
   }
 
   /**
-   * Returns the backup service. Fails if the backup location or the writer's password is not set.
+   * Returns the backup service. Fails if the backup location or the password of ClickHouse's writer
+   * user is not set.
    */
   public BackupService backups() {
     return new BackupService(requireWriter(), backup);
@@ -211,9 +218,9 @@ public record Installation(
   }
 
   /**
-   * Returns the settings for the migrations.
+   * Returns the settings for migrating the ClickHouse schema.
    *
-   * @throws HooklineException when the file lacks the password of one of the users
+   * @throws HooklineException if the installation file lacks the password of a ClickHouse user
    */
   public MigrationSettings migration() {
     String writer = requireWriterPassword().reveal();
@@ -244,7 +251,7 @@ public record Installation(
         .orElse(true);
   }
 
-  /** Returns the migration user's client, if its password is set. */
+  /** Returns a ClickHouse client for the migration user, or empty if its password is not set. */
   public Optional<ClickHouseClient> migrationClient() {
     return clickhouse
         .migrationPassword
@@ -264,7 +271,7 @@ public record Installation(
    * Returns the secret that signs an organisation's webhooks.
    *
    * @param environment the variables that the gateway's file refers to
-   * @return a placeholder for an unknown organisation, so that the gateway rejects the request
+   * @return a dummy value if no secret is configured, so that the gateway rejects the request
    * @throws HooklineException if {@code gatewayConfig} is not set, or the file is invalid
    */
   public String webhookSecret(String org, String source, Map<String, String> environment) {

@@ -22,17 +22,17 @@ public final class InstallationMigrator {
   /**
    * The outcome of {@link #apply}.
    *
-   * @param changes what was done, one line each; empty if nothing changed
-   * @param createdDatabase whether ClickHouse had none of Hookline's tables
+   * @param changes lines for the user, which say what was changed and what is left to do by hand
+   * @param createdDatabase whether ClickHouse contained none of Hookline's tables before
    */
   public record Result(List<String> changes, boolean createdDatabase) {}
 
   private InstallationMigrator() {}
 
   /**
-   * Applies the pending migrations, and then creates the missing topics, so that the tables exist
-   * before any record does. If the database had to be created although the job has already read
-   * records, it is marked as {@linkplain RecoveryState lost}.
+   * Applies the pending ClickHouse migrations, and then creates the missing Kafka topics. If the
+   * database is new although the Flink job has read records before, the old database must have been
+   * lost, which is recorded as a {@link RecoveryState}.
    *
    * @throws HooklineException if ClickHouse or Kafka reports an error
    */
@@ -58,8 +58,8 @@ public final class InstallationMigrator {
   }
 
   /**
-   * Marks a newly created database as lost if the job has read records before, and in that case
-   * returns the advice to run a recovery.
+   * Records that the previous database was lost, if the Flink job has read records before the new
+   * one was created. Returns the advice to run a recovery in that case, and empty otherwise.
    */
   private static Optional<String> markIfLost(Installation installation) {
     try (WebhookLog log = new WebhookLog(installation.kafka())) {
@@ -76,8 +76,8 @@ public final class InstallationMigrator {
   }
 
   /**
-   * Fails if the Kafka prefix has changed while the previous topic still exists, because the unread
-   * events in that topic would never be processed.
+   * Fails if {@code kafka.prefix} has changed while the previous topic still exists, because the
+   * unread events in that topic would never be processed.
    */
   private static void requireSamePrefix(Installation installation) {
     Map<String, String> otherTopics;

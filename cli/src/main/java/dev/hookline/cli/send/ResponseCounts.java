@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Counts the gateway's responses by status. */
+/** Counts the gateway's responses by HTTP status code. */
 final class ResponseCounts {
 
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -34,7 +34,10 @@ final class ResponseCounts {
     }
   }
 
-  /** Returns the failure reason: the problem detail (RFC 9457), or else the response body. */
+  /**
+   * Returns why a request failed: the {@code detail} field of an RFC 9457 error response, the whole
+   * body of any other response, or a note that there was no response.
+   */
   static String reason(DeliveryResponse response) {
     return response.isMissing()
         ? "no response from " + response.body()
@@ -49,7 +52,10 @@ final class ResponseCounts {
     }
   }
 
-  /** Classifies a response as accepted, duplicate, refused, unavailable or unknown. */
+  /**
+   * Classifies a response as {@code accepted}, {@code duplicate}, {@code refused} or {@code
+   * unavailable}. Returns {@code unknown} if there was no response.
+   */
   static String outcome(DeliveryResponse response) {
     if (response.isMissing()) {
       return "unknown";
@@ -72,7 +78,10 @@ final class ResponseCounts {
     return Collections.unmodifiableMap(byStatus);
   }
 
-  /** Returns one line for each of the first 20 failures, and one line for the rest. */
+  /**
+   * Returns one line for each of the first 20 failures, and a line that counts any further
+   * failures.
+   */
   List<String> failures() {
     List<String> lines = new ArrayList<>(failures.stream().limit(MAX_FAILURES).toList());
     if (failures.size() > MAX_FAILURES) {
@@ -94,8 +103,9 @@ final class ResponseCounts {
   }
 
   /**
-   * Returns {@link ExitCode#CHECK_FAILED} if any delivery was refused, otherwise {@link
-   * ExitCode#ERROR} if any got no response, and otherwise {@link ExitCode#OK}.
+   * Returns {@link ExitCode#OK} if all deliveries were acknowledged, and {@link
+   * ExitCode#CHECK_FAILED} if any got an error response. Returns {@link ExitCode#ERROR} if the only
+   * failures are missing responses.
    */
   int exitCode() {
     if (failures.size() > unanswered()) {

@@ -10,8 +10,8 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /**
- * Shifts all timestamps of a JSON payload by one offset, so that an old example is not a late
- * event. Fractions of a second, time zones and all other bytes stay as they are.
+ * Shifts the timestamps in a JSON payload by the same duration, so that an old example payload
+ * looks recent. Fractions of a second, time zones and all other bytes stay as they are.
  */
 final class TimestampShifter {
 
@@ -20,15 +20,15 @@ final class TimestampShifter {
       Pattern.compile("(?<=\")(\\d{4}-\\d\\d-\\d\\d)([T ])(\\d\\d:\\d\\d:\\d\\d)");
 
   /**
-   * Matches the first ten digits of a numeric timestamp. They are the seconds both in GitHub's
-   * epoch seconds and in Jira's epoch milliseconds.
+   * Matches a numeric timestamp field up to its tenth digit. These ten digits are the epoch
+   * seconds, whether the value is in seconds (GitHub) or in milliseconds (Jira).
    */
   private static final Pattern NUMBER =
       Pattern.compile("(\"(?:created_at|updated_at|pushed_at|timestamp)\"\\s*:\\s*)(\\d{10})");
 
   private TimestampShifter() {}
 
-  /** Returns the body with all timestamps shifted by the whole seconds of the offset. */
+  /** Returns the body with its timestamps shifted by {@code offset}, truncated to seconds. */
   static byte[] shift(byte[] body, Duration offset) {
     long seconds = offset.toSeconds();
     // This charset maps each byte to one character, so it preserves any encoding.

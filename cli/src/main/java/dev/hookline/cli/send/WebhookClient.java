@@ -33,7 +33,7 @@ public final class WebhookClient {
   private final HttpClient http;
 
   /**
-   * Creates a client with GitHub's timeout.
+   * Creates a client with a timeout of 10 seconds, which is what GitHub uses.
    *
    * @param gateway the gateway's base address, such as {@code http://127.0.0.1:8080}
    */

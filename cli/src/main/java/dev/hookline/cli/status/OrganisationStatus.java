@@ -18,9 +18,10 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
- * What {@code status} shows for each organisation: its last delivery, its hooks and its secrets.
+ * What {@code hookline status} shows for each organisation: the time of its last delivery, the
+ * missed deliveries of its webhooks, and its secrets.
  *
- * @param known false if the deliveries and the hooks could not be read from ClickHouse
+ * @param known false if ClickHouse could not be queried, so that only the secrets are known
  */
 public record OrganisationStatus(
     boolean known,
@@ -29,8 +30,8 @@ public record OrganisationStatus(
     JsonNode gatewaySettings) {
 
   /**
-   * Selects the time of each organisation's last delivery. Commit-parent events are excluded,
-   * because the worker sends them even while no webhooks arrive.
+   * Selects the time of each organisation's last delivery. {@code commit_parents} events are
+   * excluded, because the worker sends them even while no webhooks arrive.
    */
   private static final String LAST_DELIVERIES =
       """
@@ -91,8 +92,9 @@ public record OrganisationStatus(
   }
 
   /**
-   * Returns the number of deliveries that reconciling found missing, or -1 if none of the
-   * organisation's hooks has been reconciled.
+   * Returns how many of the organisation's deliveries the provider has logged but Hookline is
+   * missing, or -1 if none of its webhooks has been checked with {@code hookline reconcile} or by
+   * the worker.
    */
   long missed(String org) {
     return hooks.stream()

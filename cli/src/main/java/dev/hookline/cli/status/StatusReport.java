@@ -139,8 +139,8 @@ public record StatusReport(
   }
 
   /**
-   * Formats the worker's tasks in one state. Running tasks are only counted, because their names
-   * would not fit on the line.
+   * Formats the worker's tasks that are in the given state, as the state followed by their names.
+   * Running tasks are only counted, as in "5 running", to keep the line short.
    */
   private static String tasksText(String state, List<String> names) {
     return state.equals("running")

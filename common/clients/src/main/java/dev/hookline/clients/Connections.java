@@ -16,7 +16,7 @@ public final class Connections {
   /**
    * Bundles the clients of an installation.
    *
-   * @param clickHouse a client that may read payloads, usually the auditor's
+   * @param clickHouse a client whose user may read payloads, usually {@code hookline_auditor}
    * @param outboxMayHaveEvents tells whether the outbox may hold accepted events that are not in
    *     Kafka yet
    */
@@ -48,12 +48,10 @@ public final class Connections {
     return clickHouse;
   }
 
-  /** Checks whether the outbox may hold accepted events that are not in Kafka yet. */
   public boolean outboxMayHaveEvents() {
     return outboxMayHaveEvents.getAsBoolean();
   }
 
-  /** Returns a copy that uses a different ClickHouse client. */
   public Connections with(ClickHouseClient other) {
     return new Connections(kafka, flink, other, outboxMayHaveEvents);
   }

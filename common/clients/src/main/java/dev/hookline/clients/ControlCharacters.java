@@ -38,9 +38,9 @@ public final class ControlCharacters {
   }
 
   /**
-   * Copies UTF-8 text as it arrives, and {@linkplain #escape escapes} it.
+   * Copies UTF-8 text as it arrives, and {@linkplain #escape escapes} its control characters.
    *
-   * @return whether it escaped a character or replaced a byte that is not UTF-8
+   * @return whether a character was escaped, or a byte that is not valid UTF-8 was replaced
    */
   public static boolean copyEscaped(InputStream in, PrintStream out) throws IOException {
     Reader reader = new InputStreamReader(in, UTF_8);

@@ -15,12 +15,12 @@ public class HooklineException extends RuntimeException {
     this.exitCode = exitCode;
   }
 
-  /** Creates the exception for a check that ran and failed. */
+  /** Creates the exception for a check that ran and found a problem. The command exits with 1. */
   public static HooklineException checkFailed(String message) {
     return new HooklineException(ExitCode.CHECK_FAILED, message, null);
   }
 
-  /** Creates the exception for a command that could not do its work. */
+  /** Creates the exception for a command that could not do its work. The command exits with 2. */
   public static HooklineException error(String message) {
     return new HooklineException(ExitCode.ERROR, message, null);
   }

@@ -32,8 +32,8 @@ import org.apache.hc.core5.util.TimeValue;
 import org.apache.hc.core5.util.Timeout;
 
 /**
- * Sends HTTP requests over one connection pool that the whole JVM shares. It follows no redirect
- * and never retries. Thread-safe.
+ * Sends HTTP requests over one connection pool that the whole JVM shares. It does not follow
+ * redirects or retry. Thread-safe.
  *
  * <p>It uses Apache HttpClient, because the timeout of the JDK's client does not cover the body.
  */
@@ -76,7 +76,8 @@ public final class Http {
   public record StreamedResponse(int status, Map<String, String> headers, InputStream body) {}
 
   /**
-   * Sends a GET to one of our own servers, and reads the first 4 MiB of the body.
+   * Sends a GET to a server of the installation, without a proxy, and reads at most 4 MiB of the
+   * response body.
    *
    * @param timeout how long each read from the socket may take
    */
@@ -86,22 +87,25 @@ public final class Http {
     return read(send(request, timeout), MAX_TEXT_BYTES);
   }
 
-  /** Sends JSON by POST, with a timeout as for {@link #get}. */
+  /** Posts JSON without a proxy. The timeout applies to each read from the socket. */
   public static Response postJson(URI uri, String json, Duration timeout) throws IOException {
     HttpPost request = new HttpPost(uri);
     request.setEntity(new StringEntity(json, ContentType.APPLICATION_JSON));
     return read(send(request, timeout), MAX_TEXT_BYTES);
   }
 
-  /** Sends any request to one of our own servers, with a timeout as for {@link #get}. */
+  /**
+   * Sends a request to a server of the installation, without a proxy. The timeout applies to each
+   * read from the socket.
+   */
   public static StreamedResponse send(HttpUriRequestBase request, Duration timeout)
       throws IOException {
     return send(DIRECT, request, timeout);
   }
 
   /**
-   * Sends a request to a remote server, through the JVM's proxy if one is configured. Reads the
-   * first 64 MiB of the body.
+   * Sends a request to an external server such as GitHub, through the JVM's proxy if one is
+   * configured. Reads at most 64 MiB of the response body.
    *
    * @param timeout how long the whole exchange may take
    * @throws IOException with a message that completes a sentence about the server, such as "cannot

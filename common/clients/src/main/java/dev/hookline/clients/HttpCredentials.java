@@ -15,8 +15,8 @@ import org.apache.hc.core5.http.HttpRequest;
 import org.apache.hc.core5.http.protocol.HttpContext;
 
 /**
- * The credentials that {@link Http} presents to the servers of a local stack, by host and port. No
- * other server gets them. Thread-safe.
+ * Holds the credentials that {@link Http} presents to the servers of a local stack. They are
+ * registered by host and port, so no other server receives them. Thread-safe.
  */
 public final class HttpCredentials {
   private static final Map<String, String> TOKENS = new ConcurrentHashMap<>();
@@ -26,8 +26,8 @@ public final class HttpCredentials {
   private HttpCredentials() {}
 
   /**
-   * Registers the credentials of a whole local stack: the client certificate for Flink, and the
-   * admin token for later GET requests to the admin ports and the worker.
+   * Registers a local stack's credentials for later requests: the client certificate for Flink, and
+   * the bearer token that {@link Http#get} sends to the admin ports and the worker.
    */
   public static void useAll(
       Urls flink, Urls admins, Optional<URI> worker, StackCredentials credentials) {

@@ -6,12 +6,12 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Collection;
 import org.jspecify.annotations.Nullable;
 
-/** Builds JSON objects. */
 public final class JsonObjects {
   private JsonObjects() {}
 
   /**
-   * Builds an object from alternating field names and values. A missing node becomes a JSON null.
+   * Builds an object from alternating field names and values. Numbers are truncated to {@code
+   * long}, and Jackson's {@code MissingNode} becomes a JSON null.
    */
   public static ObjectNode object(@Nullable Object... fields) {
     ObjectNode object = JsonNodeFactory.instance.objectNode();

@@ -20,7 +20,7 @@ public final class Numbers {
     return count((double) number) + " " + noun + (number == 1 ? "" : "s");
   }
 
-  /** Formats a number with at most one decimal place. */
+  /** Formats a number with thousands separators, rounded to tenths or to a whole number. */
   public static String decimal(double value, boolean withTenths) {
     String text = String.format(Locale.ROOT, withTenths ? "%,.1f" : "%,.0f", value);
     return text.endsWith(".0") ? text.substring(0, text.length() - 2) : text;
@@ -44,8 +44,8 @@ public final class Numbers {
   }
 
   /**
-   * Formats working time, such as {@code 27 working min} or {@code 42 working h}. It has no days,
-   * because the length of a working day differs between teams.
+   * Formats working time, such as {@code 27 working min} or {@code 42 working h}. The largest unit
+   * is the hour, because the length of a working day differs between teams.
    */
   public static String workingDuration(double seconds) {
     long minutes = Math.round(seconds / MINUTE);

@@ -1,4 +1,4 @@
-/** What all clients share: errors, exit codes and time. */
+/** Utilities that the clients and commands share, such as HTTP, errors and exit codes. */
 @NullMarked
 package dev.hookline.clients;
 

@@ -25,16 +25,16 @@ record Binder(References references) {
 
   private record Required(@Setting String component) {}
 
-  /** A string whose references are already resolved. */
+  /** A string in which references such as {@code ${NAME}} are already resolved. */
   private record Resolved(String text) {}
 
-  /** Joins two setting paths. Either may be empty. */
+  /** Joins a setting's parent path and name with a dot. Either may be empty. */
   static String child(String path, String name) {
     return path.isEmpty() || name.isEmpty() ? path + name : path + "." + name;
   }
 
   /**
-   * Binds a section. An absent section gets the defaults.
+   * Converts a YAML section to a record of the given type. An absent section gets the defaults.
    *
    * @throws SettingException if a setting is unknown, missing or invalid
    */
@@ -70,7 +70,10 @@ record Binder(References references) {
     }
   }
 
-  /** Expands the shorthand form, in which a section is written as its first value. */
+  /**
+   * Converts a section in {@link Setting#shorthand} form, which is a single value, to a map with
+   * that value under the section's first key.
+   */
   private static Map<?, ?> expandShorthand(String path, Object node, List<String> knownKeys) {
     if (node.equals(NOT_SET)) {
       throw new SettingException(path, "is missing; set it, or remove the entry");
@@ -87,7 +90,10 @@ record Binder(References references) {
         "must be one value in quotes, or a section with only " + String.join(", ", knownKeys));
   }
 
-  /** Resolves references, then binds the value. The node is null if the value is absent. */
+  /**
+   * Converts a YAML node to the given type, after resolving references such as {@code ${NAME}}. The
+   * node is null if the setting is absent.
+   */
   private Object bind(String path, Type type, Setting setting, Object node) {
     if (node == null) {
       return bindResolved(path, type, setting, NOT_SET);

@@ -31,17 +31,17 @@ public record ConnectionStore(Path directory) {
   private static final String DEMO_SECRET = "demo-secret";
   private static final SecureRandom RANDOM = new SecureRandom();
 
-  /** Identifies a connection. */
   public record Key(String org, String source) {}
 
   /**
    * The {@code webhook} section, which every connection's file has.
    *
-   * @param secrets accepted by the gateway; the first one signs imports
+   * @param secrets the webhook secrets that the gateway accepts; imported events are signed with
+   *     the first
    * @param url the gateway's public address; empty if it has none
    * @param previous the secret that a rotation has replaced
-   * @param revision a random text that {@code connect} changes with the secrets or the description;
-   *     part of the secrets' names
+   * @param revision a random id that {@code hookline connect} renews when it changes the secrets or
+   *     saves a custom source. It is part of the names under which the gateway lists the secrets.
    */
   public record Webhook(
       @Setting(min = "1") List<Secret> secrets,
@@ -53,8 +53,8 @@ public record ConnectionStore(Path directory) {
   public record PreviousSecret(Secret value, Instant until) {}
 
   /**
-   * The time at which {@code connect} last ran. The file's modification time would not do, because
-   * Kubernetes sets it anew in each pod.
+   * The time at which {@code hookline connect} last ran. The file's modification time would not do,
+   * because Kubernetes sets it anew in each pod.
    */
   public record Connected(Instant at) {}
 
@@ -63,7 +63,7 @@ public record ConnectionStore(Path directory) {
     return new ConnectionStore(home.resolve("connections"));
   }
 
-  /** Returns the store that {@link #VARIABLE} names. */
+  /** Returns the store in the directory {@code HOOKLINE_CONNECTIONS}; empty if that is not set. */
   public static Optional<ConnectionStore> of(Map<String, String> environment) {
     return Optional.ofNullable(environment.get(VARIABLE))
         .filter(path -> !path.isBlank())
@@ -94,12 +94,14 @@ public record ConnectionStore(Path directory) {
     }
   }
 
-  /** Returns the path of a connection's file. The settings file has the extension {@code yaml}. */
+  /** Returns the path {@code ORG.SOURCE.extension}. Pass {@code yaml} for the settings file. */
   public Path file(Key key, String extension) {
     return directory.resolve(key.org() + "." + key.source() + "." + extension);
   }
 
-  /** Reads one section; empty if the connection or the section does not exist. */
+  /**
+   * Reads a section of a connection's file; empty if the connection or the section does not exist.
+   */
   public <T extends Record> Optional<T> read(Key key, String section, Class<T> type) {
     Path file = file(key, "yaml");
     return Files.exists(file) ? Settings.load(file, section, type, Map.of()) : Optional.empty();
@@ -110,7 +112,10 @@ public record ConnectionStore(Path directory) {
     return read(key, "webhook", Webhook.class);
   }
 
-  /** Returns the time in the {@code connected} section, or else the file's modification time. */
+  /**
+   * Returns when {@code hookline connect} last ran for a connection. If the file does not record
+   * that, returns the file's modification time.
+   */
   public Instant connectedAt(Key key) {
     try {
       Instant modifiedAt = Files.getLastModifiedTime(file(key, "yaml")).toInstant();
@@ -120,13 +125,16 @@ public record ConnectionStore(Path directory) {
     }
   }
 
-  /** Creates or replaces a connection. */
+  /** Creates or replaces a connection's file, and calls {@link #replaceDemoSecrets} first. */
   public void write(Key key, JsonNode sections) {
     replaceDemoSecrets();
     writeFile(file(key, "yaml"), sections);
   }
 
-  /** Returns the secret that replaces the demo's public secrets; empty until it is generated. */
+  /**
+   * Returns the random secret that the gateway accepts instead of the demo's publicly known webhook
+   * secrets. Empty until {@link #replaceDemoSecrets} has been called.
+   */
   public Optional<Secret> demoSecret() {
     Path file = directory.resolve(DEMO_SECRET);
     return Files.exists(file)
@@ -134,7 +142,9 @@ public record ConnectionStore(Path directory) {
         : Optional.empty();
   }
 
-  /** Generates the {@link #demoSecret}, unless it exists. */
+  /**
+   * Generates the {@link #demoSecret} if there is none, which disables the demo's public secrets.
+   */
   public void replaceDemoSecrets() {
     if (demoSecret().isEmpty()) {
       writeFile(directory.resolve(DEMO_SECRET), newSecret().reveal());

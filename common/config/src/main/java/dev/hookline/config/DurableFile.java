@@ -14,7 +14,7 @@ public final class DurableFile {
 
   /**
    * Creates or replaces a file, which only its owner can read. After a crash at any point, the file
-   * has its old or its new content. After the return, the new content is on the disk.
+   * has its old or its new content. When the method returns, the new content is on the disk.
    *
    * @throws IOException if the file cannot be written, such as on a full disk, or if another writer
    *     of the same file interferes

@@ -11,8 +11,9 @@ import org.jspecify.annotations.Nullable;
  * Rejects the requests that a web page of another site makes a browser send to this server, either
  * across origins or by pointing its own host name at the server (DNS rebinding).
  *
- * <p>IP addresses and host names without a dot are always allowed, because no other site can own
- * them. That covers {@code localhost}, and the probes and service names of Kubernetes.
+ * <p>The {@code Host} header may always be an IP address or a name without a dot, because no other
+ * site can own such a name. That covers {@code localhost}, and the probes and service names of
+ * Kubernetes.
  *
  * @param allowedHosts further host names, without a port
  */

@@ -14,7 +14,8 @@ import java.util.TreeSet;
 
 /**
  * The security properties of a Kafka client: protocol, SASL and TLS. Every client gets them
- * unchanged. Other client properties are rejected, because the guarantees depend on them.
+ * unchanged. Properties such as {@code acks} are rejected, because changing them could break
+ * exactly-once.
  */
 public final class KafkaAccess implements Serializable {
 
@@ -24,8 +25,8 @@ public final class KafkaAccess implements Serializable {
   public static final KafkaAccess NONE = new KafkaAccess(Map.of());
 
   /**
-   * The {@code metadata.max.age.ms} of a client. With Kafka's default, a client would stay for 5
-   * minutes with a leader that was cut off from the other brokers and replaced.
+   * The {@code metadata.max.age.ms} of a client. With Kafka's default, a client could keep using a
+   * partition's old leader for 5 minutes, if that broker is cut off from the others.
    */
   public static final int METADATA_MAX_AGE_MILLIS = 5_000;
 

@@ -21,7 +21,8 @@ record References(Path directory, Map<String, String> environment) {
               + "|\\$\\{(?<name>[A-Za-z_][A-Za-z0-9_]*)(?::-(?<fallback>[^}]*))?\\}|\\$\\{");
 
   /**
-   * Resolves the references. The results are not resolved again.
+   * Replaces each reference such as {@code ${NAME}} in a text by its value. References within those
+   * values are left as they are.
    *
    * @param path the setting's path, for error messages
    * @throws SettingException if a reference is malformed or has no value

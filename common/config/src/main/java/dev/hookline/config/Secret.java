@@ -16,7 +16,8 @@ public final class Secret {
   /**
    * Wraps a secret.
    *
-   * @throws IllegalArgumentException if it is blank, because anyone could sign with an empty secret
+   * @throws IllegalArgumentException if the value is blank, because anyone could sign with an empty
+   *     secret
    */
   public Secret(String value) {
     Objects.requireNonNull(value, "value");

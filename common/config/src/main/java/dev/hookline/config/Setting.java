@@ -15,7 +15,9 @@ import java.lang.annotation.Target;
 @Target(ElementType.RECORD_COMPONENT)
 public @interface Setting {
 
-  /** The default. If it is empty, the setting is required, unless its type is Optional. */
+  /**
+   * The default value. Without one, a single-valued setting is required unless it is an Optional.
+   */
   String value() default "";
 
   /** The minimum value, or the minimum size of a list or map; inclusive. Empty means no limit. */
@@ -28,8 +30,8 @@ public @interface Setting {
   String example() default "";
 
   /**
-   * Whether the section may be written as just this value, as in {@code name: value}. It applies
-   * only to the first record component.
+   * Whether the enclosing section may be abbreviated to this setting's value, so that {@code
+   * section: x} means {@code section: {setting: x}}. It applies only to the first record component.
    */
   boolean shorthand() default false;
 

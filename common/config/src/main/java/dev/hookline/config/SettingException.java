@@ -14,10 +14,10 @@ public final class SettingException extends IllegalArgumentException {
   private final boolean malformed;
 
   /**
-   * Creates an exception.
+   * Creates an exception with the message {@code setting: problem}.
    *
-   * @param setting an environment variable, or a path relative to the record that throws; empty for
-   *     the whole record
+   * @param setting the name of an environment variable, or the setting's path within the settings
+   *     record that is being validated; empty if the problem concerns that whole record
    * @param problem the error and its fix; must not contain a secret
    */
   public SettingException(String setting, String problem) {
@@ -41,12 +41,12 @@ public final class SettingException extends IllegalArgumentException {
     return malformed;
   }
 
-  /** Returns a copy whose setting is prefixed with the parent's path. */
+  /** Returns a copy with a longer setting path, such as {@code outbox.url} for {@code url}. */
   public SettingException withParent(String path) {
     return new SettingException(Binder.child(path, setting), problem, malformed);
   }
 
-  /** Returns a copy whose message starts with the file. */
+  /** Returns a copy whose message starts with the file's path. */
   SettingException withFile(Path file) {
     return new SettingException(file.toString(), getMessage(), malformed);
   }

@@ -16,7 +16,7 @@ final class SettingFile {
   /**
    * Reads the whole file.
    *
-   * @param setting the setting that names the file; empty if the command line does
+   * @param setting the setting that names the file; empty if the file was named on the command line
    * @throws SettingException if the file is unreadable, larger than 1 MiB or not UTF-8
    */
   static String read(String setting, Path file) {

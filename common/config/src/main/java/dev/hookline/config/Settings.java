@@ -28,7 +28,7 @@ public final class Settings {
   /**
    * Loads and validates a file. Paths in it are relative to its directory.
    *
-   * @param environment the variables that references read
+   * @param environment the values for references such as {@code ${NAME}}
    * @throws SettingException with the file, the setting, the error and the fix; never with a secret
    */
   public static <T extends Record> T load(
@@ -37,7 +37,8 @@ public final class Settings {
   }
 
   /**
-   * Loads one section of a file. Only the variables that this section references must be set.
+   * Loads one section of a file. Environment variables that only other sections refer to need not
+   * be set.
    *
    * @param section its path, such as {@code organisations.acme}
    * @return empty if the file has no such section
@@ -78,7 +79,8 @@ public final class Settings {
   }
 
   /**
-   * Loads a file whose keys the caller validates. References are not resolved.
+   * Parses a YAML file, and returns what {@code reader} makes of it. Keys are not validated, and
+   * references such as {@code ${NAME}} are not resolved.
    *
    * @param reader gets maps, lists and strings; a key without a value has an empty string
    * @throws SettingException if the file is not a YAML mapping, or if the reader throws an {@link

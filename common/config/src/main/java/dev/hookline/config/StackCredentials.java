@@ -18,8 +18,8 @@ import javax.net.ssl.TrustManagerFactory;
  */
 public record StackCredentials(Path directory) {
   /**
-   * The environment variable that names the directory. It is not a setting, so that it also takes
-   * effect if a user keeps older settings files.
+   * The environment variable with the path of the credentials directory. It is not a key in the
+   * settings files, because files that a user has kept from an older release would lack that key.
    */
   public static final String VARIABLE = "HOOKLINE_CREDENTIALS";
 
@@ -29,7 +29,9 @@ public record StackCredentials(Path directory) {
    */
   public static final String KEY_STORE_PASSWORD = "hookline";
 
-  /** Returns the credentials that {@link #VARIABLE} names; empty outside a local stack. */
+  /**
+   * Returns the credentials in the directory {@code HOOKLINE_CREDENTIALS}; empty if it is not set.
+   */
   public static Optional<StackCredentials> of(Map<String, String> environment) {
     return Optional.ofNullable(environment.get(VARIABLE))
         .filter(path -> !path.isBlank())
@@ -47,7 +49,8 @@ public record StackCredentials(Path directory) {
   }
 
   /**
-   * Reads the value of the Authorization header.
+   * Reads the {@link #adminToken} file, and returns the token as an {@code Authorization} header
+   * value.
    *
    * @throws SettingException if the token's file is missing or empty
    */
@@ -55,7 +58,7 @@ public record StackCredentials(Path directory) {
     return "Bearer " + SettingFile.readValue("credentials", adminToken());
   }
 
-  /** Reads a TLS context that presents Flink's certificate, and trusts no other certificate. */
+  /** Creates a TLS context that presents Flink's certificate, and trusts no other certificate. */
   public SSLContext flinkTls() throws IOException {
     char[] password = KEY_STORE_PASSWORD.toCharArray();
     try (InputStream file = Files.newInputStream(flinkKeyStore())) {

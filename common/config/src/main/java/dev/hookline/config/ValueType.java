@@ -26,7 +26,10 @@ record ValueType<T>(String description, String example, Function<String, T> pars
   private static final ValueType<Integer> WHOLE_NUMBER =
       new ValueType<>("a whole number", "", Integer::valueOf);
 
-  /** The supported types. Only Comparable types can have a minimum or maximum. */
+  /**
+   * The supported types. Only a Comparable type can have a {@link Setting#min} or {@link
+   * Setting#max}.
+   */
   static final Map<Class<?>, ValueType<?>> ALL =
       Map.ofEntries(
           Map.entry(int.class, WHOLE_NUMBER),
@@ -87,7 +90,7 @@ record ValueType<T>(String description, String example, Function<String, T> pars
     throw new SettingException(path, "must be " + expected + "; got " + quote(effective));
   }
 
-  /** Validates the size of a list or map. */
+  /** Checks the size of a list or map against {@link Setting#min} and {@link Setting#max}. */
   static void validateSize(String path, int entries, Setting setting) {
     if (!WHOLE_NUMBER.isInRange(entries, setting)) {
       throw new SettingException(
@@ -110,7 +113,10 @@ record ValueType<T>(String description, String example, Function<String, T> pars
         + (setting.max().isEmpty() ? "" : ", at most " + setting.max());
   }
 
-  /** Quotes a value, unless it may be a URL with a password. Secrets never get here. */
+  /**
+   * Quotes a value for an error message. A value with an {@code @} is hidden, because it may be a
+   * URL with a password.
+   */
   private static String quote(String text) {
     if (text.contains("@")) {
       return "a value that is not shown";

@@ -17,14 +17,15 @@ import org.yaml.snakeyaml.error.MarkedYAMLException;
 
 /**
  * A YAML file as maps, lists and strings, with the line of each value. It rejects aliases and tags,
- * because the parser would silently read {@code *-prod} as -prod, and {@code !staging} as nothing.
+ * because the parser would silently read {@code *-prod} as {@code -prod}, and {@code !staging} as
+ * an empty value.
  */
 final class YamlTree {
 
   private static final YAMLFactory YAML =
       YAMLFactory.builder().enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION).build();
 
-  /** The start of YAML's own tags, such as !!str. */
+  /** The start of YAML's own tags, such as {@code !!str}. */
   private static final String STANDARD_TAG = "tag:yaml.org,";
 
   private static final Pattern UNQUOTED_MARK = Pattern.compile("(^|[\\s\\[{,])[!*]");
@@ -51,8 +52,8 @@ final class YamlTree {
   }
 
   /**
-   * Returns "line N" for the setting whose path starts the message, or else an empty string. If
-   * several paths match, the longest wins.
+   * Returns {@code line N} for an error message that starts with the path of a setting in this
+   * file, and an empty string for any other message. The longest matching path is used.
    */
   String lineOf(String message) {
     return lineByPath.keySet().stream()

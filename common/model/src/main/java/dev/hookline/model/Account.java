@@ -6,8 +6,9 @@ package dev.hookline.model;
  *
  * @param accountId the provider's id of the account
  * @param login a current or former login or name; the current one has the highest version
- * @param kind human, bot or ghost (deleted)
- * @param keyLogin the login again, for the table's sorting key; empty in rows of 0.4.0 and earlier
+ * @param kind {@code human}, {@code bot} or {@code ghost} (deleted)
+ * @param keyLogin a copy of {@code login} for the table's sorting key; empty in rows written by
+ *     Hookline 0.4.0 or earlier
  */
 public record Account(Origin origin, String accountId, String login, String kind, String keyLogin)
     implements ModelObject {
@@ -19,7 +20,7 @@ public record Account(Origin origin, String accountId, String login, String kind
     keyLogin = Limits.text(keyLogin);
   }
 
-  /** Creates an account with the login that an event names. */
+  /** Creates an account whose {@code keyLogin} equals its {@code login}. */
   public Account(Origin origin, String accountId, String login, String kind) {
     this(origin, accountId, login, kind, /* keyLogin= */ login);
   }

@@ -45,23 +45,34 @@ final class Assistants {
           product("Windsurf", "windsurf", NO_ADDRESS),
           firstName("Unnamed", "llm|ai(?=$| assistant| agent)", NO_ADDRESS));
 
-  /** Matches a trailer, or a footer such as "Generated with [Claude Code](...)" after an emoji. */
+  /**
+   * Matches a git trailer such as {@code Co-authored-by}, or a footer such as "Generated with
+   * [Claude Code](...)" after an emoji.
+   */
   private static final Pattern LINE =
       Pattern.compile(
           "(?i)\n[^\\w\r\n>\\[`\"'-]{0,8}+(?:(co-authored-by):|(?:ai-)?(?:assisted|generated|made)"
               + "(?:-by:|-with:| with)) {0,8}+\\[?([^\r\n]{1,160})");
 
-  /** Matches a variant, model or version, which can follow a product's name but not a person's. */
+  /**
+   * Matches a suffix that shows a name to be a product and not a person, such as "Code" or "4"
+   * after "Claude".
+   */
   private static final Pattern VARIANT =
       Pattern.compile(
           "\\[bot]| \\d| <noreply@(anthropic|google|openai)\\.com>|[ -](code|cli|agent|ai|assistant|swe|autofix|opus|sonnet|haiku)\\b");
 
-  /** Matches the delimiter after a complete name, such as in {@code Claude:claude-opus-4}. */
+  /**
+   * Matches what may follow the end of an assistant's name, such as the colon in {@code
+   * Claude:claude-opus-4}.
+   */
   private static final Pattern END = Pattern.compile("\\.?$|[:/,\\]]|-\\d| ?[(<]| (via|in) ");
 
   private Assistants() {}
 
-  /** Returns the first assistant that a message names; empty if there is none. */
+  /**
+   * Returns the first AI assistant named in a message's trailers or footer; empty if there is none.
+   */
   static String find(String message) {
     Matcher line = LINE.matcher(message);
     while (line.find()) {

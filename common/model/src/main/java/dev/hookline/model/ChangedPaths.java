@@ -5,8 +5,9 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * Collects the files that a commit changed, in bounded space. If the paths do not fit, the deepest
- * paths are replaced by their directories. So every changed file starts with one of the entries.
+ * Collects the paths of the files that a commit changed, up to a maximum total length. Beyond that
+ * length, the deepest paths are shortened to their directories, such as {@code src/a/B.java} to
+ * {@code src/a/}. Each changed file's path therefore starts with one of the entries.
  */
 public final class ChangedPaths {
   /** The maximum total length of one commit's paths. */
@@ -22,7 +23,11 @@ public final class ChangedPaths {
   private int length;
   private int depth = Integer.MAX_VALUE;
 
-  /** Creates a collector for one commit of a push with this many commits. */
+  /**
+   * Creates a collector for one commit.
+   *
+   * @param commits the number of commits in the push, which share {@link #MAX_PUSH_LENGTH}
+   */
   public ChangedPaths(int commits) {
     this.maxLength = Math.min(MAX_COMMIT_LENGTH, MAX_PUSH_LENGTH / Math.max(1, commits));
   }
@@ -39,7 +44,7 @@ public final class ChangedPaths {
     }
   }
 
-  /** Returns the sorted entries. */
+  /** Returns the collected files and directories, sorted. */
   public List<String> toList() {
     return List.copyOf(paths);
   }

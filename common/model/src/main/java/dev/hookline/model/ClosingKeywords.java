@@ -6,7 +6,10 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Finds the issues that a text closes, with the keywords of both GitHub and GitLab. */
+/**
+ * Finds the issues that a text closes, as in {@code Fixes #12}. It accepts the keywords of both
+ * GitHub and GitLab.
+ */
 final class ClosingKeywords {
   private static final Pattern KEYWORD =
       Pattern.compile(

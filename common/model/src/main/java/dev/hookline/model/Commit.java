@@ -11,13 +11,13 @@ import java.util.List;
  * @param branch branch of the push
  * @param onDefaultBranch whether that is the default branch
  * @param pushedAt time of the push
- * @param isNew false if the provider says that it was pushed before
+ * @param isNew false if the provider says that the commit was already part of an earlier push
  * @param authoredAt when it was written; the time of the push if unknown
  * @param author login of the author, or else the name
  * @param authorIsBot whether the author is a bot
  * @param subject first line of the message
- * @param paths changed files. If there are too many, an entry that ends in / stands for files in
- *     that directory, and an empty entry stands for any file
+ * @param paths changed files. If there are too many, they are shortened to directories, which end
+ *     in {@code /}; an empty entry is the repository's root
  * @param parents its parents in git; empty unless it was imported, because webhooks do not list
  *     parents
  * @param mentions what its message refers to

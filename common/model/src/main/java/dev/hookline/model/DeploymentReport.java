@@ -3,15 +3,15 @@ package dev.hookline.model;
 import java.time.Instant;
 
 /**
- * A deployment that was reported to Hookline's API or by {@linkplain FluxReportIds Flux}. If
- * several reports have the same id, a report with the status "void" wins, and otherwise the newest
- * report. A retried report keeps the time at which it was first received.
+ * A deployment that was reported to Hookline, through its API or by {@linkplain FluxReportIds
+ * Flux}. Of several reports with the same id the newest wins, except that a withdrawal (status
+ * {@code void}) always wins. A retried report keeps the time at which it was first received.
  *
  * @param id the sender's id, unique in the organisation
- * @param repository full name, such as acme/orders; empty if not reported
+ * @param repository full name, such as {@code acme/orders}; empty if not reported
  * @param commit deployed commit, 7 to 64 lower-case hex digits; empty if not reported
- * @param environment as reported, or production
- * @param status success, failure or void
+ * @param environment as reported; {@code production} if not reported
+ * @param status {@code success}, {@code failure} or {@code void}
  * @param at when the deployment ended; the time of receipt if not reported
  * @param deployedVersion the report's {@code version}, such as 1.4.2; may be empty
  * @param url its page; may be empty

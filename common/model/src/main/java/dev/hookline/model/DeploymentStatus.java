@@ -9,17 +9,18 @@ import org.jspecify.annotations.Nullable;
  *
  * @param deploymentId the provider's id of the deployment
  * @param id id of the status; orders statuses with the same time
- * @param state such as pending, in_progress, success, failure, error or inactive
+ * @param state such as {@code pending}, {@code in_progress}, {@code success} or {@code failure}
  * @param at when the deployment got this status
  * @param environment environment, as the provider names it
  * @param isMarkedProduction whether the provider says that the environment is production
- * @param isMarkedNonProduction whether the provider says that it is not
+ * @param isMarkedNonProduction whether the provider says that the environment is not production
  * @param sha deployed commit
  * @param ref branch, tag or commit that was requested
  * @param payloadHashes strings in the deployment's custom payload that look like commit hashes
  * @param deploymentCreatedAt when the deployment was created
  * @param url page of the deployment, such as its log
- * @param pullRequestRunAt when the CI run that deploys began, if it runs for a pull request
+ * @param pullRequestRunAt the start of the deploying CI run; set only if a pull request triggered
+ *     that run
  * @param workflow name of the CI workflow that deploys; may be empty
  * @param job name of the CI job that deploys; may be empty
  */

@@ -17,7 +17,10 @@ public final class FluxReportIds {
   /** The source name of Flux's events. */
   public static final String SOURCE = "flux";
 
-  /** The length of the part of an id that holds the day and the target. */
+  /**
+   * The length of an id's prefix with the day and the hash of the Flux target, such as {@code
+   * 20261102-3f9c2ab1c0de}.
+   */
   public static final int PREFIX_LENGTH = 21;
 
   private static final int TARGET_LENGTH = 12;
@@ -28,7 +31,9 @@ public final class FluxReportIds {
 
   private FluxReportIds() {}
 
-  /** Returns the id of a report. The target's hash must end with at least 12 hex digits. */
+  /**
+   * Builds the id of a Flux report from its time and the last 12 hex digits of {@code targetHash}.
+   */
   public static String id(String targetHash, Instant at) {
     String target = targetHash.substring(targetHash.length() - TARGET_LENGTH);
     return DAY.format(at) + "-" + target + "-" + TIME.format(at);
@@ -38,7 +43,7 @@ public final class FluxReportIds {
     return report.origin().source().equals(SOURCE);
   }
 
-  /** Returns the target's hash from the id of a Flux report. */
+  /** Returns the part of a Flux report's id that identifies its target, such as a Kustomization. */
   public static String targetOf(DeploymentReport report) {
     return report.id().substring(PREFIX_LENGTH - TARGET_LENGTH, PREFIX_LENGTH);
   }

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * @param id the provider's id
  * @param number number that people use; 0 if there is none
  * @param service service, as the provider names it
- * @param urgency high or low; empty if unknown
+ * @param urgency {@code high} or {@code low}; empty if unknown
  * @param createdAt when it was triggered
  * @param resolvedAt when it was resolved last
  * @param mergedInto id of the incident that it was merged into; may be empty
@@ -37,7 +37,7 @@ public record Incident(
     url = Limits.url(url);
   }
 
-  /** Returns the name by which users know it, such as Checkout#12. */
+  /** Returns the incident's display name, such as {@code Checkout#12}. */
   public String key() {
     return service + "#" + number;
   }

@@ -4,10 +4,10 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An incident that was reported to Hookline's API. If several reports have the same id, a withdrawn
- * (void) report wins, and otherwise the newest report. However, an open report replaces a resolved
- * report only if its status is "reopened". A retried report keeps the time at which it was first
- * received.
+ * An incident that was reported to Hookline's API. Of several reports with the same id the newest
+ * wins, with two exceptions: a withdrawal always wins, and a resolved incident becomes open again
+ * only through a report with the status {@code reopened}. A retried report keeps the time at which
+ * it was first received.
  *
  * @param id the sender's id, unique in the organisation
  * @param severity as reported; may be empty

@@ -9,14 +9,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param id the provider's id
  * @param repoId id of its repository or project
- * @param issueKey such as #12 or SHOP-12
+ * @param issueKey such as {@code #12} or {@code SHOP-12}
  * @param type such as Bug; may be empty
  * @param isSubtask whether it is a sub-task of another issue
  * @param priority such as High; may be empty
- * @param status open, closed, or the name of the status
- * @param category new, indeterminate (in progress) or done; anything else is unknown
- * @param closeReason completed, not_planned or duplicate, as the provider marks it; empty if it has
- *     no resolution
+ * @param status {@code open}, {@code closed}, or the issue tracker's name for the status
+ * @param category the status category: {@code new}, {@code indeterminate} (in progress) or {@code
+ *     done}; any other value means unknown
+ * @param closeReason {@code completed}, {@code not_planned} or {@code duplicate}, as the provider
+ *     marks it; empty if it has no resolution
  * @param assigneeId account that it is assigned to; may be empty
  * @param dueAt when it or its milestone is due
  * @param resolvedAt when it was resolved last, if the provider says so

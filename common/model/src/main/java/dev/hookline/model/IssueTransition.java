@@ -3,16 +3,17 @@ package dev.hookline.model;
 import java.time.Instant;
 
 /**
- * A change of the status, the resolution or the epic link of an issue.
+ * A change of one field of an issue: its status, its resolution, or the epic that it belongs to.
  *
  * @param repoId id of the repository or project
  * @param at when it changed
- * @param field status, resolution, {@link #INITIAL_STATUS} or {@link #EPIC_LINK}
+ * @param field which field changed: {@code status}, {@code resolution}, {@link #INITIAL_STATUS} or
+ *     {@link #EPIC_LINK}
  * @param fromId id of the old value
  * @param toId id of the new value
  * @param fromName name of the old value
  * @param toName name of the new value
- * @param toCategory category of the issue afterwards
+ * @param toCategory the issue's status category after the change, such as {@code done}
  */
 public record IssueTransition(
     Origin origin,
@@ -26,16 +27,13 @@ public record IssueTransition(
     String toName,
     String toCategory)
     implements RepositoryObject {
-  /**
-   * The {@code field} of a row that records a new issue's first status and its category, rather
-   * than a change.
-   */
+  /** The value of {@code field} in a row that records the status in which an issue was created. */
   public static final String INITIAL_STATUS = "initial_status";
 
   /**
-   * The {@code field} of a change of Jira Data Center's Epic Link, where the old and new names are
-   * issue keys. The link is read from the changelog, because the issue itself has it in a custom
-   * field whose id differs between servers.
+   * The value of {@code field} if an issue's epic changed in Jira Data Center. {@code fromName} and
+   * {@code toName} are then the keys of the epics. The epic is read from Jira's changelog, because
+   * the issue itself stores it in a custom field whose id differs between servers.
    */
   public static final String EPIC_LINK = "epic_link";
 
@@ -48,12 +46,12 @@ public record IssueTransition(
     toCategory = Limits.text(toCategory);
   }
 
-  /** Returns the transition from open to closed, for an issue that has no other statuses. */
+  /** Creates the transition that closes an issue, in a tracker that knows only open and closed. */
   public static IssueTransition closed(Issue issue, Instant at) {
     return ofStatus(issue, at, "open", "closed", "done");
   }
 
-  /** Returns the transition from closed to open, for an issue that has no other statuses. */
+  /** Creates the transition that reopens an issue, in a tracker that knows only open and closed. */
   public static IssueTransition reopened(Issue issue, Instant at) {
     return ofStatus(issue, at, "closed", "open", "new");
   }

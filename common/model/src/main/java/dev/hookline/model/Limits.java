@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * The size limits of objects. A value over its limit is truncated, never rejected. Lengths are in
- * UTF-16 chars. Applying a limit twice changes nothing.
+ * The size limits for the fields of a {@link ModelObject}. A value over its limit is truncated,
+ * never rejected. Lengths are in UTF-16 chars. Applying a limit twice changes nothing.
  */
 public final class Limits {
   /** The maximum length of an id, a commit hash or a ref. */
@@ -25,14 +25,14 @@ public final class Limits {
   /** The maximum number of commits of a push. GitHub lists no more than this. */
   public static final int MAX_COMMITS = 2048;
 
-  /** The maximum number of objects of one event. */
+  /** The maximum number of {@link ModelObject}s that are read from one event. */
   public static final int MAX_OBJECTS = MAX_COMMITS + 16;
 
   private Limits() {}
 
   /**
-   * Truncates an id. A truncated id ends with a hash of the original, so that two ids stay
-   * different.
+   * Truncates an id to {@link #MAX_ID_LENGTH}. A truncated id ends with a hash of the original, so
+   * that two ids stay different.
    */
   public static String id(String id) {
     if (id.length() <= MAX_ID_LENGTH) {

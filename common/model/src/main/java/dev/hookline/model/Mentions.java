@@ -77,7 +77,7 @@ public record Mentions(
     hashes = limit(hashes);
   }
 
-  /** Parses a text whose first line is the subject or title. */
+  /** Finds the mentions in a commit message, or in a pull request's title and description. */
   public static Mentions parse(String message) {
     String subject = subject(message);
     String visible = withoutComments(message);
@@ -112,14 +112,14 @@ public record Mentions(
   }
 
   /**
-   * Returns the id that a text names as {@code deployment: 123}; empty if there is none. The id
-   * must contain a digit, so that "deployment: failed" names nothing.
+   * Returns the deployment id that a text gives in the form {@code deployment: 123}; empty if there
+   * is none. The id must contain a digit, so that {@code deployment: failed} does not match.
    */
   public static String findDeployment(String text) {
     return findFirst(DEPLOYMENT, text);
   }
 
-  /** Removes HTML comments, because a pull request's template has its examples in them. */
+  /** Removes HTML comments, because pull request templates put example references into them. */
   private static String withoutComments(String text) {
     StringBuilder visible = new StringBuilder();
     int copied = 0;

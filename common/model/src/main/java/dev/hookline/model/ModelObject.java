@@ -1,8 +1,9 @@
 package dev.hookline.model;
 
 /**
- * A row of an object table. Each implementation is a record whose first component is the origin.
- * Its constructor applies the {@link Limits}.
+ * The state of something that events are about, such as a pull request, as one table row. Each
+ * implementation is a Java record that starts with an {@link Origin}, and whose constructor
+ * truncates values to the {@link Limits}.
  */
 public interface ModelObject {
 

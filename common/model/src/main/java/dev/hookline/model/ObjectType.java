@@ -39,12 +39,15 @@ public record ObjectType(Class<? extends ModelObject> type, String table) {
         }
       };
 
-  /** Returns the columns in the order of the components, without {@code ingest_block}. */
+  /**
+   * Returns the table's columns, in the order in which the Java record declares them. The {@code
+   * ingest_block} column, which the sink adds, is not included.
+   */
   public List<Column> columns() {
     return columnsOf(type);
   }
 
-  /** Returns the columns of any record. */
+  /** Returns a column for each component of a Java record, with nested records flattened. */
   public static List<Column> columnsOf(Class<?> type) {
     List<Column> columns = new ArrayList<>();
     addColumns(type, columns);
@@ -59,8 +62,8 @@ public record ObjectType(Class<? extends ModelObject> type, String table) {
   }
 
   /**
-   * Returns a copy of an object with each value replaced by {@code newValue}. A nested record is
-   * passed as a single value.
+   * Returns a copy of an object in which each field is replaced by the result of {@code newValue}.
+   * A nested record is passed to {@code newValue} whole, not field by field.
    */
   public ModelObject copy(
       ModelObject object, BiFunction<Column, @Nullable Object, @Nullable Object> newValue) {
@@ -88,7 +91,7 @@ public record ObjectType(Class<? extends ModelObject> type, String table) {
     }
   }
 
-  /** Visits the values of any record, in the order of {@link #columnsOf}. */
+  /** Passes each column of a Java record to the visitor, in the order of {@link #columnsOf}. */
   public static void visitValues(Object record, BiConsumer<Column, @Nullable Object> visitor) {
     for (Component component : COMPONENTS.get(record.getClass())) {
       Object value;

@@ -4,7 +4,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** The registry of object types. A new type is one record, one line here and one migration. */
+/**
+ * The registry of object types. To add a type, write its record, list it here, and add a migration
+ * that creates its table.
+ */
 public final class ObjectTypes {
 
   private static final List<ObjectType> ALL =
@@ -40,12 +43,10 @@ public final class ObjectTypes {
     return ALL;
   }
 
-  /** Returns the type of an object. */
   public static ObjectType of(ModelObject object) {
     return of(object.getClass());
   }
 
-  /** Returns the type of a record. */
   public static ObjectType of(Class<? extends ModelObject> record) {
     ObjectType type = BY_CLASS.get(record);
     if (type == null) {

@@ -6,10 +6,10 @@ import java.util.List;
  * Who is assigned to a pull request, and who is asked to review it.
  *
  * @param assigneeIds accounts that it is assigned to
- * @param requestedReviewerLogins logins of the requested reviewers; not ids, because such an
- *     account may never cause an event
+ * @param requestedReviewerLogins logins of the requested reviewers. Account ids would not do,
+ *     because a reviewer who never causes an event has no {@link Account} row.
  * @param requestedTeams short names of the teams that are asked for a review
- * @param knowsRequests whether the event lists the requested reviewers; an import does not
+ * @param knowsRequests whether the event lists the requested reviewers; false for an imported event
  */
 public record Participants(
     List<String> assigneeIds,

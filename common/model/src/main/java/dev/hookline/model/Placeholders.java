@@ -5,12 +5,18 @@ import static java.util.stream.Collectors.joining;
 import java.util.Arrays;
 import java.util.regex.Pattern;
 
-/** The placeholders that replace erased logins, names and addresses, such as erased-kqzmwhtrpx. */
+/**
+ * The placeholders that replace erased logins, names and addresses, such as {@code
+ * erased-kqzmwhtrpx}.
+ */
 public final class Placeholders {
 
   private static final String PREFIX = "erased-";
 
-  /** The letters of a placeholder. None is a hex digit, so it never looks like a commit hash. */
+  /**
+   * The letters of a placeholder. None is a hex digit, so a placeholder never looks like a commit
+   * hash.
+   */
   private static final String LETTERS = "ghjkmnpqrstvwxyz";
 
   private static final int LENGTH = 10;
@@ -35,8 +41,8 @@ public final class Placeholders {
   }
 
   /**
-   * Returns whether a stored text is the original, or the original with parts replaced by
-   * placeholders.
+   * Returns whether {@code stored} equals {@code original}, except where a placeholder has replaced
+   * a part of it. For example, {@code by erased-kqzmwhtrpx} stands for {@code by alice}.
    */
   public static boolean standsFor(String stored, String original) {
     return occursIn(stored)

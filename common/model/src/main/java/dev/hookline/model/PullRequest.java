@@ -9,14 +9,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param number number within the repository
  * @param id the provider's id
- * @param authorId account that opened it; empty if it was deleted
+ * @param authorId account that opened it; empty if the account was deleted
  * @param authorLogin login of that account; may be empty
  * @param authorIsBot whether the provider calls that account a bot
- * @param state open, merged or closed
+ * @param state {@code open}, {@code merged} or {@code closed}
  * @param createdAt when it was opened
  * @param closedAt when it was merged or closed
  * @param mergeCommitSha commit that brought it into its base branch; empty unless merged
- * @param headRepoId repository of its branch; differs from repoId for a fork
+ * @param headRepoId repository of its branch; differs from {@code repoId} for a fork
  * @param headRef its branch
  * @param headSha last commit of its branch
  * @param baseRef its target branch

@@ -9,9 +9,9 @@ import java.util.Set;
  * @param number number of the pull request
  * @param pullRequestId the provider's id of the pull request
  * @param at when it happened
- * @param action opened, ready_for_review, converted_to_draft, closed, reopened, review_requested,
- *     or updated for anything else
- * @param state open, merged or closed
+ * @param action {@code opened}, {@code ready_for_review}, {@code converted_to_draft}, {@code
+ *     closed}, {@code reopened}, {@code review_requested}, or {@code updated} for anything else
+ * @param state {@code open}, {@code merged} or {@code closed}
  * @param headSha last commit of its branch
  * @param baseRef its target branch
  * @param baseSha commit of that branch; empty if unknown
@@ -46,7 +46,10 @@ public record PullRequestChange(
     baseSha = Limits.id(baseSha);
   }
 
-  /** Returns the change that led to this state of a pull request. */
+  /**
+   * Creates a change from the pull request's state after it. An action that this record does not
+   * list becomes {@code updated}.
+   */
   public static PullRequestChange of(PullRequest pullRequest, Instant at, String action) {
     return new PullRequestChange(
         pullRequest.origin(),

@@ -5,7 +5,7 @@ import java.time.Instant;
 /**
  * A push to a branch or tag.
  *
- * @param ref name of the branch or tag, without refs/heads/ or refs/tags/
+ * @param ref name of the branch or tag, without {@code refs/heads/} or {@code refs/tags/}
  * @param isTag whether the ref is a tag
  * @param onDefaultBranch whether the ref is the default branch
  * @param pushedAt when it was pushed; the time of receipt if the provider sends none
@@ -35,8 +35,8 @@ public record Push(
     long commitCount)
     implements RepositoryObject {
   /**
-   * The prefix of the event id under which the worker stores the commits that it fetches for a
-   * truncated push. The push's own event id follows the prefix.
+   * The prefix of the event id for fetched commits. If a push webhook does not list all its
+   * commits, the worker fetches them and stores them under this prefix plus the push's event id.
    */
   public static final String FETCHED_COMMITS_PREFIX = "import:commits:";
 

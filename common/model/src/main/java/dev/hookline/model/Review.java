@@ -6,16 +6,16 @@ import java.time.Instant;
  * A review of a pull request, or a comment on it.
  *
  * @param number number of the pull request
- * @param kind review, review_comment (on the code) or comment
+ * @param kind {@code review}, {@code review_comment} (on the code) or {@code comment}
  * @param id the provider's id of the review or comment
- * @param precedesClose whether the review is known to precede the merge or close, even if {@code
- *     submittedAt} is later; set only if the provider sends no time, so that {@code submittedAt} is
- *     the time of receipt
- * @param reviewerId account that wrote it; empty if it was deleted
+ * @param precedesClose true for an approval that came without a time while the pull request was
+ *     still open. {@code submittedAt} is then the time of receipt, which may be later than the
+ *     merge.
+ * @param reviewerId account that wrote it; empty if the account was deleted
  * @param reviewerIsBot whether the provider calls that account a bot
  * @param isByAuthor whether that account opened the pull request
  * @param isByOutsider whether the repository is public, and that account has no association with it
- * @param state approved, changes_requested, commented or dismissed
+ * @param state {@code approved}, {@code changes_requested}, {@code commented} or {@code dismissed}
  */
 public record Review(
     Origin origin,

@@ -46,7 +46,9 @@ public record ServiceAlert(
         .orElse("");
   }
 
-  /** Returns the name of the incident that this alert opens, such as checkout#1830274651. */
+  /**
+   * Returns the name of the incident that this alert opens, such as {@code checkout#1830274651}.
+   */
   public String key(String service) {
     return service + "#" + Integer.toUnsignedString(id.hashCode());
   }

@@ -6,7 +6,7 @@ import java.time.Instant;
  * A git tag and the commit that it points to. A tag that was moved has one object for each commit,
  * and the newest object applies.
  *
- * @param name name, without refs/tags/
+ * @param name name, without {@code refs/tags/}
  * @param sha commit that it points to, also for an annotated tag
  * @param pushedAt when the tag was first pushed to this commit
  */

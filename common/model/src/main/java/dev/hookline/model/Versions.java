@@ -10,7 +10,7 @@ import java.time.Instant;
  * the rank, and 18 for a hash that breaks ties.
  */
 public final class Versions {
-  /** The highest rank. The lowest is 0. */
+  /** The highest {@code rank} that {@link #latest} accepts. The lowest is 0. */
   public static final int MAX_RANK = 3;
 
   private static final long MAX_MILLIS = (1L << 42) - 1;
@@ -21,9 +21,9 @@ public final class Versions {
   private Versions() {}
 
   /**
-   * Returns a version that makes the latest state win.
+   * Returns a row version that grows with the time, so that an object's latest state wins.
    *
-   * @param rank decides between states with the same time, such as opened and closed
+   * @param rank 0 to 3; of two states with the same time, the one with the higher rank wins
    * @param hash from {@link #hash}
    */
   public static long latest(Instant time, int rank, long hash) {
@@ -35,23 +35,26 @@ public final class Versions {
   }
 
   /**
-   * Returns a version that makes the earliest state win. It is higher than every version from
-   * {@link #latest}, so it also suits a final state, such as merged.
+   * Returns a row version that falls with the time, so that an object's earliest state wins. It is
+   * higher than every version from {@link #latest}, so it also suits a final state such as
+   * "merged", which no later event may replace.
    */
   public static long earliest(Instant time, long hash) {
     return Long.MAX_VALUE - latest(time, 0, hash);
   }
 
   /**
-   * Returns a version for a provisional state. Among provisional states the latest wins, but each
-   * loses against every version from {@link #latest} with a time after 1978. To achieve this, the
-   * version is shifted right, which drops 4 bits of the hash.
+   * Returns a low version for a stand-in row, which any row with a version from {@link #latest}
+   * replaces, provided that its time is after 1978. Among stand-in rows, the latest wins.
    */
   public static long provisional(Instant time, long hash) {
     return latest(time, 0, hash) >>> 4;
   }
 
-  /** Prefixes a hash with a sequence number, modulo 1,024, so that the higher number wins a tie. */
+  /**
+   * Puts a sequence number, modulo 1,024, into the top bits of a hash. With that hash, {@link
+   * #latest} lets the higher sequence number win if time and rank are equal.
+   */
   public static long withSequence(long sequence, long hash) {
     return (sequence << (Long.SIZE - SEQUENCE_BITS)) | (hash >>> SEQUENCE_BITS);
   }

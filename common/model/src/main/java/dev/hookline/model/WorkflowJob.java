@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
  * @param runId run that it belongs to
  * @param attempt attempt of the run
  * @param id the provider's id
- * @param status such as queued, in_progress or completed
- * @param conclusion such as success or failure; empty until it is completed
+ * @param status such as {@code queued}, {@code in_progress} or {@code completed}
+ * @param conclusion such as {@code success} or {@code failure}; empty until it is completed
  * @param createdAt when it was created; GitLab creates the jobs of all stages at once
  * @param startedAt when a runner started it
  * @param completedAt when it ended

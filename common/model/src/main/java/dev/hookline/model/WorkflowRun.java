@@ -11,11 +11,12 @@ import org.jspecify.annotations.Nullable;
  * @param workflow name of the workflow
  * @param workflowId the provider's id of the workflow; 0 if it sends none
  * @param runName name of this run
- * @param event what started it, such as push or pull_request
+ * @param event what started it, such as {@code push} or {@code pull_request}
  * @param branch branch that it ran for
  * @param sha commit that it ran for
- * @param status such as queued, in_progress or completed
- * @param conclusion such as success, failure or cancelled; empty until it is completed
+ * @param status such as {@code queued}, {@code in_progress} or {@code completed}
+ * @param conclusion such as {@code success}, {@code failure} or {@code cancelled}; empty until it
+ *     is completed
  * @param startedAt when the attempt was requested
  * @param updatedAt last change; for a completed run its end
  * @param queuedSeconds how long it waited to start, if the provider says so

@@ -4,14 +4,14 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An intermediate state of a CI run or job, which is stored separately because the provider's later
- * events no longer show it.
+ * A state that a CI run or job has passed through, such as waiting for an approval. It has a row of
+ * its own, because {@link WorkflowRun} and {@link WorkflowJob} keep only the newest state.
  *
  * @param jobId id of the job; 0 for a state of the whole run
- * @param state for a job, {@link #WAITING} or {@link #QUEUED}; for a pipeline that can be retried,
- *     failure or cancelled
+ * @param state for a job, {@link #WAITING} or {@link #QUEUED}; for a GitLab run, {@code failure} or
+ *     {@code cancelled}, which a retry of the run would overwrite
  * @param at when the state began
- * @param runSeconds how long the pipeline had run by then, if the provider says so
+ * @param runSeconds how long the run had taken by then, if the provider says so
  */
 public record WorkflowTransition(
     Origin origin,

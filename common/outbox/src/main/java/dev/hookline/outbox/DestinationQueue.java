@@ -48,10 +48,10 @@ public final class DestinationQueue {
       """;
 
   /**
-   * The outcome of one attempt, and the state that follows it.
+   * The outcome of one attempt to send a message, and the message's new state.
    *
-   * @param delay until the next attempt, if the state is pending
-   * @param result one word for the history
+   * @param delay the time until the next attempt, if the new state is {@code PENDING}
+   * @param result the outcome in one word, for the message's history of attempts
    */
   public record Attempt(
       LeasedMessage message, MessageState state, Duration delay, String result, String detail) {}
@@ -72,8 +72,8 @@ public final class DestinationQueue {
   /**
    * Leases the messages that are due, which marks them as sending. The result may include
    * {@linkplain LeasedMessage#abandoned abandoned} messages, whose earlier lease expired without an
-   * outcome. The caller must not send those: they keep their old lease token, so that a late
-   * response can still be recorded.
+   * outcome. The caller must not send abandoned messages. They keep their old lease token, so that
+   * the earlier worker can still record a late response.
    *
    * @param maxBytes the maximum total size of all bodies; the last body may exceed it
    * @param duration the lease duration; after it another worker may take the messages
@@ -127,14 +127,15 @@ public final class DestinationQueue {
   }
 
   /**
-   * Drops the first unsent message of each order key if a later message resolves it, such as an
-   * alert that has ended in the meantime. Returns whether any message was dropped.
+   * Drops obsolete messages, such as an unsent alert whose "resolved" message is already queued.
+   * Only the first unsent message of each {@link Message#orderKey} is considered. Returns whether
+   * any message was dropped.
    */
   public boolean dropResolved() {
     return database.update(DROP_RESOLVED, destination) > 0;
   }
 
-  /** Disables leasing until an operator retries a message of this destination. */
+  /** Stops all sending to this destination until an operator retries one of its messages. */
   public void disable() {
     database.update(
         "INSERT INTO outbox_disabled_destinations VALUES (?) ON CONFLICT DO NOTHING", destination);

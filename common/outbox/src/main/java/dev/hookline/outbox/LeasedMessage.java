@@ -8,8 +8,7 @@ import java.util.UUID;
  * An outbox message that one worker has leased in order to send it.
  *
  * @param lease the token required to record the outcome
- * @param since when the message's cause occurred, or if that is unknown, when the message was
- *     inserted
+ * @param since the time of what the message reports; if that is unknown, the time of its insert
  * @param attempts the number of earlier attempts
  * @param abandoned whether an earlier lease has ended without an outcome
  */

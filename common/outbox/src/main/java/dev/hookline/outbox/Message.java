@@ -20,10 +20,11 @@ import org.jspecify.annotations.Nullable;
  * @param rule the name of the alert rule; empty for an event of the gateway
  * @param subject what the message is about; it is also the record's key if the destination is Kafka
  * @param orderKey messages with the same key are sent one at a time, in order; null for any order
- * @param resolves whether it reports the end of what earlier messages with its order key reported
+ * @param resolves whether it says that the alert of earlier messages with the same {@code orderKey}
+ *     has ended
  * @param text a human-readable summary
- * @param headers the headers of a Kafka record
- * @param causedAt when the message's cause occurred; null if unknown
+ * @param headers the headers of the Kafka record or HTTP request
+ * @param causedAt the time of what the message reports, such as an event; null if unknown
  * @param ttl how long after its insert the message expires; null if it never expires
  * @param onceKeys distinct deduplication keys; the message is ignored if an earlier message had any
  *     of them
@@ -46,7 +47,7 @@ public record Message(
   /** The header with the percent-encoded path that is appended to the destination's URL. */
   public static final String URL_PATH = "url-path";
 
-  /** The destination of the gateway's events. */
+  /** The destination name of webhook events that the gateway could not write to Kafka. */
   public static final String EVENTS = Topics.WEBHOOK_EVENTS;
 
   /**

@@ -7,8 +7,8 @@ import java.util.HexFormat;
 import java.util.UUID;
 
 /**
- * Computes deterministic message ids. If the computation changes, every current message gets a new
- * id and is sent again.
+ * Computes deterministic message ids. The computation must not change, because alerts that were
+ * already sent would get new ids and be sent again.
  */
 public final class MessageIds {
   private static final String VERSION = "1";

@@ -15,9 +15,9 @@ public enum MessageState {
   HELD,
   /** The destination has acknowledged the message. */
   SENT,
-  /** The message has used up its attempts, has expired, or was answered with HTTP 410. */
+  /** The message has used up its attempts, has expired, or was refused for good, as by HTTP 410. */
   FAILED,
-  /** An operator dropped the message, or a later message resolved it. */
+  /** An operator dropped the message, or its alert ended before the message was sent. */
   DROPPED;
 
   @Override

@@ -36,7 +36,6 @@ public final class Outbox {
 
   private final OutboxDatabase database;
 
-  /** Creates an outbox on the given database, which the caller closes. */
   public Outbox(OutboxDatabase database) {
     this.database = database;
   }
@@ -49,9 +48,9 @@ public final class Outbox {
   /**
    * Inserts and commits messages in the given order. A message is ignored if its id is already in
    * the table, or if one of its {@linkplain Message#onceKeys deduplication keys} was seen before.
-   * In the second case, its other keys are still recorded as seen.
+   * Even an ignored message's keys are recorded as seen.
    *
-   * @return how many were new
+   * @return the number of inserted messages
    */
   public int insert(List<Message> messages) {
     if (messages.stream().allMatch(message -> message.onceKeys().isEmpty())) {
@@ -82,8 +81,8 @@ public final class Outbox {
   }
 
   /**
-   * Returns since when a rule has been active for a destination and an organisation. The first call
-   * records the current time, which is kept until {@link #stopRule}.
+   * Returns since when an alert rule has been active for a destination and an organisation. The
+   * first call records the current time, which is kept until {@link #stopRule}.
    */
   public Instant startRule(String rule, String destination, String org) {
     return database
@@ -91,7 +90,7 @@ public final class Outbox {
         .get(0);
   }
 
-  /** Deletes the start times of a rule that has been turned off. */
+  /** Deletes the times that {@link #startRule} recorded for an alert rule that was turned off. */
   public void stopRule(String rule) {
     database.update("DELETE FROM outbox_rule_starts WHERE rule = ?", rule);
   }

@@ -66,8 +66,9 @@ public final class OutboxAdmin {
       """;
 
   /**
-   * Deletes finished messages after 30 days. They are no longer needed for deduplication, because
-   * no rule returns a cause that old.
+   * Deletes the sent, dropped and failed messages of alert rules after 30 days. Their ids no longer
+   * prevent duplicates, because rules do not report anything that old. A message without {@code
+   * caused_at} is kept.
    */
   private static final String PURGE =
       """
@@ -93,10 +94,9 @@ public final class OutboxAdmin {
       @Nullable String org,
       @Nullable String destination,
       @Nullable MessageState state) {
-    /** Selects every message. */
     public static final Selection ALL = new Selection(null, null, null, null);
 
-    /** Returns the four fields as parameters, followed by a statement's other parameters. */
+    /** Returns this selection's four fields as SQL parameters, followed by the given ones. */
     private Object[] parameters(Object... following) {
       Stream<Object> fields =
           Stream.<Object>of(id, org, destination, state)
@@ -116,19 +116,20 @@ public final class OutboxAdmin {
 
   private final OutboxDatabase database;
 
-  /** Creates an instance on the given database, which the caller closes. */
   public OutboxAdmin(OutboxDatabase database) {
     this.database = database;
   }
 
-  /** Returns the newest selected messages, with their history and without their bodies. */
+  /**
+   * Returns the newest selected messages, with their history of attempts but without their bodies.
+   */
   public List<ObjectNode> list(Selection selection, int limit) {
     return database.query(LIST, OutboxAdmin::json, selection.parameters(limit));
   }
 
   /**
-   * Like {@link #list}, but without the gateway's events, which would hide all alerts during an
-   * outage.
+   * Returns the newest messages of alert rules. The gateway's events are left out, because they
+   * would fill the whole list during a Kafka outage.
    */
   public List<ObjectNode> listOfRules(int limit) {
     return database.query(LIST_OF_RULES, OutboxAdmin::json, limit);
@@ -147,21 +148,24 @@ public final class OutboxAdmin {
   }
 
   /**
-   * Resets the attempts of pending, held and failed messages, and enables their destinations.
-   * Returns their number.
+   * Queues the selected pending, held and failed messages again with an attempt count of 0, and
+   * re-enables their destinations. Returns the number of these messages.
    */
   public int retry(Selection selection) {
     return database.query(RETRY, row -> row.getInt(1), selection.parameters()).get(0);
   }
 
-  /** Drops pending, held and failed messages, except the gateway's events. Returns their number. */
+  /**
+   * Drops the selected pending, held and failed messages, except for the gateway's events. Returns
+   * the number of dropped messages.
+   */
   public int drop(Selection selection) {
     return database.update(DROP, selection.parameters());
   }
 
   /**
-   * Marks expired messages as failed, and deletes finished messages after 30 days. One call handles
-   * at most 10,000 of each.
+   * Marks expired messages as failed, and deletes finished alert messages that are over 30 days old
+   * and have a {@link Message#causedAt}. One call handles at most 10,000 of each.
    */
   public void clean() {
     database.update(EXPIRE);

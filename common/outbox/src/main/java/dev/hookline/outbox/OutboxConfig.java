@@ -23,7 +23,6 @@ public record OutboxConfig(
   /** The settings of an installation without an outbox. */
   public static final OutboxConfig NONE = at("");
 
-  /** Validates the URL. */
   public OutboxConfig {
     if (url.isPresent()
         && (!"postgresql".equals(url.get().getScheme())

@@ -48,9 +48,8 @@ public final class OutboxDatabase implements AutoCloseable {
   private final HikariDataSource pool;
   private volatile boolean migrated;
 
-  /** Reads one row of a result. */
   public interface RowReader<T> {
-    /** Converts the row at which the result set stands. */
+    /** Converts the current row of the result set. */
     T read(ResultSet row) throws SQLException, IOException;
   }
 
@@ -99,7 +98,6 @@ public final class OutboxDatabase implements AutoCloseable {
     return pool.getConnection();
   }
 
-  /** Runs a statement that returns rows. */
   public <T> List<T> query(String sql, RowReader<T> reader, Object... parameters) {
     try (Connection connection = connect();
         PreparedStatement statement = prepare(connection, sql, parameters);

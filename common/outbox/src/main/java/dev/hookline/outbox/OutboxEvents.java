@@ -1,6 +1,6 @@
 package dev.hookline.outbox;
 
-/** Tells whether the outbox has accepted events, which Kafka may not have yet. */
+/** Tells whether the outbox holds webhook events that may not have reached Kafka yet. */
 public final class OutboxEvents {
 
   /** Selects any unsent event. Failed events count too, because an operator may retry them. */

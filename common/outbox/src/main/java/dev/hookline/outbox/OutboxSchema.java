@@ -34,7 +34,7 @@ record OutboxSchema(List<String> scripts) {
       END IF;
       END $$""";
 
-  /** Reads the migrations of this release. */
+  /** Reads the migration scripts from the class path. */
   static OutboxSchema ofThisRelease() {
     List<String> scripts = new ArrayList<>();
     while (true) {

@@ -16,8 +16,8 @@ final class CharacterSet {
   }
 
   /**
-   * Returns whether a text consists of these characters and has a length within the inclusive
-   * bounds; false for null.
+   * Returns whether a text consists only of characters in this set, and its length is within the
+   * inclusive bounds. Returns false for null.
    */
   boolean matches(String text, int minLength, int maxLength) {
     if (text == null || text.length() < minLength || text.length() > maxLength) {

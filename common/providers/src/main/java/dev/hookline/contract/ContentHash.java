@@ -15,9 +15,8 @@ public final class ContentHash {
   }
 
   /**
-   * Derives an event id from the event type and the body, for providers that send no id that is the
-   * same across webhooks. A NUL byte separates the two, so different pairs never produce the same
-   * hash input.
+   * Derives an event id by hashing the event type, a NUL byte and the body. This is for providers
+   * that do not give an event the same id in every delivery.
    */
   public static String ofEvent(String eventType, byte[] body) {
     MessageDigest digest = sha256();

@@ -4,7 +4,7 @@ import java.util.Optional;
 
 /** The supported media types of a webhook body. */
 public enum ContentType {
-  /** The body is the JSON. */
+  /** The whole body is JSON. */
   JSON("application/json"),
   /** The JSON is in the form's {@code payload} field, as GitHub can be configured to send it. */
   FORM("application/x-www-form-urlencoded");

@@ -25,7 +25,7 @@ public record EventIdentity(String org, String source, String eventId) {
   /**
    * Validates the fields.
    *
-   * @throws IllegalArgumentException with the field, its limit and the given value
+   * @throws IllegalArgumentException if a field is too long, empty or has an invalid character
    */
   public EventIdentity {
     if (!isOrg(org)) {
@@ -77,7 +77,7 @@ public record EventIdentity(String org, String source, String eventId) {
         text.substring(0, first), text.substring(first + 1, second), text.substring(second + 1));
   }
 
-  /** Returns {@code org:source:eventId}, as used in Kafka keys, claim keys and logs. */
+  /** Returns {@code org:source:eventId}, as used in Kafka keys, Redis keys and logs. */
   @Override
   public String toString() {
     return org + ":" + source + ":" + eventId;

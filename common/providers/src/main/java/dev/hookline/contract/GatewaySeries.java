@@ -3,10 +3,7 @@ package dev.hookline.contract;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/**
- * The gateway's Prometheus metrics from which the pipeline's status is computed. A test of the
- * gateway checks that it exports all of them.
- */
+/** The gateway's Prometheus metrics that {@code hookline status} reads. */
 public enum GatewaySeries {
   ACCEPTED("responses_seconds_count", "outcome=\"accepted\""),
   DUPLICATES("responses_seconds_count", "outcome=\"duplicate\""),

@@ -50,7 +50,8 @@ public final class JsonBody {
   private JsonBody() {}
 
   /**
-   * Creates a streaming parser with these limits. The caller closes it.
+   * Creates a streaming parser for the body's JSON, with the limits on depth and length that this
+   * class defines. The caller closes it.
    *
    * @throws MalformedBodyException if a form has no {@code payload} field, or invalid
    *     percent-encoding
@@ -63,7 +64,8 @@ public final class JsonBody {
    * Returns the JSON of a body: the body itself (not a copy), or the decoded {@code payload} field
    * of a form.
    *
-   * @throws MalformedBodyException as {@link #parser}
+   * @throws MalformedBodyException if a form has no {@code payload} field, or invalid
+   *     percent-encoding
    */
   public static byte[] json(ContentType contentType, byte[] body) throws MalformedBodyException {
     return contentType == ContentType.JSON ? body : payloadOfForm(body);
@@ -104,7 +106,8 @@ public final class JsonBody {
   }
 
   /**
-   * Returns whether a body starts like a form field's name, which JSON objects and arrays never do.
+   * Returns whether a body starts with a letter, a digit or an underscore, and so looks like a
+   * URL-encoded form rather than a JSON object or array.
    */
   public static boolean startsLikeForm(byte[] body) {
     return body.length > 0 && (Character.isLetterOrDigit(body[0]) || body[0] == '_');

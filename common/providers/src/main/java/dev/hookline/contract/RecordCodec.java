@@ -11,8 +11,8 @@ import java.util.Optional;
 
 /**
  * Encodes and decodes records in version 1 of the wire format. The key is {@link
- * EventIdentity#toString()}, the value is the body as received, and the rest is in the {@link
- * Headers}.
+ * EventIdentity#toString()}, the value is the body as received, and all other fields are Kafka
+ * {@link Headers}.
  *
  * <p>Golden files in the tests pin the format, because a change would make the records that are
  * already in Kafka unreadable.
@@ -160,7 +160,7 @@ public final class RecordCodec {
     headers.put(name, value.getBytes(UTF_8));
   }
 
-  /** Aborts decoding. Never leaves this class. */
+  /** Aborts the decoding of an invalid record. {@link RecordCodec#decode} catches it. */
   private static final class InvalidRecordException extends Exception {
     private static final long serialVersionUID = 1L;
     private final RejectReason reason;

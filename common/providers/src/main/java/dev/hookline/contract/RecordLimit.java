@@ -13,8 +13,8 @@ import java.util.Map;
  */
 public record RecordLimit(Size max) {
   /**
-   * The minimum of {@code kafka.maxRecordSize}. It is larger than the producers' batch size and
-   * than any event of the git import.
+   * The smallest allowed value of {@code kafka.maxRecordSize}. It exceeds the Kafka producers'
+   * batch size, and the size of any event that {@code hookline import git} sends.
    */
   public static final String MIN = "900KiB";
 
@@ -24,14 +24,17 @@ public record RecordLimit(Size max) {
   /** The default limit, which is large enough for the largest body that the gateway accepts. */
   public static final RecordLimit DEFAULT = new RecordLimit(Size.parse(MAX));
 
-  /** The space for the batch header, the record's own fields, and the compression frame. */
+  /**
+   * The bytes that Kafka needs in addition to a record's key, value and headers: the batch header,
+   * the record's metadata and the compression frame.
+   */
   private static final int BATCH_OVERHEAD_BYTES = 128;
 
   /** The overhead of each record header, for which Kafka writes two lengths of up to 5 bytes. */
   private static final int HEADER_OVERHEAD_BYTES = 10;
 
   /**
-   * The body size up to which a record always fits, because even the smallest limit leaves enough
+   * A record whose body is at most this large always fits, because even {@link #MIN} leaves enough
    * room for the key and the headers.
    */
   private static final int ALWAYS_FITS_BYTES = 512 * 1024;
@@ -45,8 +48,8 @@ public record RecordLimit(Size max) {
   }
 
   /**
-   * Returns whether the record fits in a batch of its own, even if it cannot be compressed. That is
-   * enough, because the producer splits a batch that is too large.
+   * Returns whether a Kafka batch with only this record stays within the size limit, even if the
+   * record cannot be compressed. Larger batches need no check, because the producer splits them.
    */
   public boolean fits(WireRecord wire) {
     long size = BATCH_OVERHEAD_BYTES + length(wire.key()) + length(wire.value());

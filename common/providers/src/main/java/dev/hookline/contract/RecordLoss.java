@@ -13,7 +13,10 @@ public enum RecordLoss {
   /** The topic lacks records that the job has read, because it was truncated or recreated. */
   READ_RECORDS_LOST;
 
-  /** Prepends this code to a message, so that it survives if the message is truncated. */
+  /**
+   * Returns the message with this error code in front, where truncating the message cannot remove
+   * it.
+   */
   public String tag(String message) {
     return "[" + name() + "] " + message;
   }

@@ -18,9 +18,14 @@ public enum RejectReason {
   UNREADABLE_PAYLOAD("unreadable_payload"),
   /** A value of the event or of one of its objects does not fit its column. */
   COLUMN_LIMIT("column_limit"),
-  /** The same webhook sent a different body with the same identity. The first one counts. */
+  /**
+   * The same webhook sent two different bodies with the same event id. Only the first is counted.
+   */
   IDENTITY_CONFLICT("identity_conflict"),
-  /** The event is stored and was not late, but its hourly window had expired. This is a bug. */
+  /**
+   * The event is stored, but missing from the hourly counts, because its window had expired
+   * although the event was not late. This indicates a bug.
+   */
   WINDOW_EXPIRED("window_expired");
 
   private final String wireName;
@@ -29,7 +34,7 @@ public enum RejectReason {
     this.wireName = wireName;
   }
 
-  /** Returns the stored name. */
+  /** Returns the value for the {@code reason} column of {@code rejected_events}. */
   public String wireName() {
     return wireName;
   }

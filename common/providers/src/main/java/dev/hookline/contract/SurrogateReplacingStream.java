@@ -23,7 +23,10 @@ final class SurrogateReplacingStream extends InputStream {
   private int position;
   private int scanned;
 
-  /** The offset of the last unpaired escape, which is remembered because it may span two reads. */
+  /**
+   * The offset in the JSON of the most recent escaped unpaired surrogate. It is kept between calls
+   * of {@code read}, because the escape may be split across two of them.
+   */
   private int unpaired = -ESCAPE_LENGTH;
 
   SurrogateReplacingStream(byte[] json) {
@@ -73,8 +76,8 @@ final class SurrogateReplacingStream extends InputStream {
   }
 
   /**
-   * Tests eight bytes at once. The XOR turns each backslash into a zero byte, which the subtraction
-   * then detects, because only a zero byte starts a borrow.
+   * Returns whether any of the eight bytes is a backslash. The XOR turns each backslash into a zero
+   * byte, which the usual bit trick then detects.
    */
   private static boolean hasBackslash(long bytes) {
     long zeroed = bytes ^ (LOWEST_BITS * '\\');

@@ -6,7 +6,7 @@ package dev.hookline.contract;
  */
 public final class Topics {
 
-  /** Every accepted delivery. */
+  /** The topic to which the gateway writes the accepted deliveries. */
   public static final String WEBHOOK_EVENTS = "webhook-events";
 
   /** The dead-letter topic: every rejected record, with its reason. */
@@ -28,10 +28,10 @@ public final class Topics {
   public static final long SEGMENT_MS = 24L * 60 * 60 * 1000;
 
   /**
-   * {@code message.timestamp.before.max.ms} of the events topic: 23 hours. It makes the broker
-   * refuse records from a gateway whose clock is so far behind that new events would appear to be
-   * from the future. With a smaller limit, a broker with a wrong time zone would refuse all
-   * deliveries.
+   * {@code message.timestamp.before.max.ms} of the events topic: 23 hours. The broker thus refuses
+   * records from a gateway whose clock is about a day behind, whose events the job would treat as
+   * dated in the future. The value is this large to tolerate a broker whose clock is off by a time
+   * zone.
    */
   public static final long TIMESTAMP_BEFORE_MAX_MS = 23L * 60 * 60 * 1000;
 

@@ -18,8 +18,8 @@ import java.util.Optional;
  *     event is late
  * @param contentHash {@link ContentHash#of} the body, computed by the gateway
  * @param body the bytes as received; must not be modified
- * @param eventTime when a custom source's event happened. Empty if that is unknown, and for all
- *     other sources, because the job reads their time from the body.
+ * @param eventTime when a custom source's event happened. Empty if that is unknown. For other
+ *     sources, the job ignores it and reads the time from the body.
  * @param retriesDiffer whether the sender may change the body when it retries. If so, a different
  *     body under the same identity is a duplicate rather than a conflict.
  * @param batchPosition the index of the element in its batch, 0 to 65,535; 0 for a single event
@@ -44,7 +44,7 @@ public record WebhookRecord(
   /**
    * Validates the fields.
    *
-   * @throws IllegalArgumentException with the field and its limit
+   * @throws IllegalArgumentException if a field is invalid
    */
   public WebhookRecord {
     Objects.requireNonNull(identity, "identity");

@@ -15,8 +15,8 @@ public record Actor(String id, String login, ActorKind kind) {
   public static final Actor GHOST = new Actor("", "", ActorKind.GHOST);
 
   /**
-   * Returns whether the actor is a human with an id. Only such actors have rows in the hourly
-   * metrics.
+   * Returns whether the actor is a human with an id. Only such actors are credited by name in the
+   * hourly activity counts.
    */
   public boolean isPerson() {
     return kind == ActorKind.HUMAN && !id.isEmpty();

@@ -17,7 +17,7 @@ public enum ActorKind {
     this.wireName = wireName;
   }
 
-  /** Returns the stored name. */
+  /** Returns the value for the {@code actor_kind} column of {@code normalized_events}. */
   public String wireName() {
     return wireName;
   }

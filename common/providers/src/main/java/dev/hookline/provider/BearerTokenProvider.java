@@ -70,7 +70,9 @@ public abstract class BearerTokenProvider implements Provider {
     return Map.of(AUTHORIZATION, "Bearer " + secret.reveal(), REQUEST_ID, webhook.deliveryId());
   }
 
-  /** Identifies a delivery by its type and body, so that a retry counts once. */
+  /**
+   * Identifies a delivery by a hash of its event type and body, so that a retry gets the same id.
+   */
   protected static Identification identifyByContent(Delivery delivery, String eventType) {
     return new Identification.Identified(
         ContentHash.ofEvent(eventType, delivery.body()),

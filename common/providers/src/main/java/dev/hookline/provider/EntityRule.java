@@ -3,7 +3,8 @@ package dev.hookline.provider;
 import java.util.List;
 
 /**
- * Maps an event type to the entity that it concerns.
+ * Says where the payload of an event type names its entity, which is the pull request, issue or
+ * other thing that the event is about.
  *
  * @param kind the prefix of the entity id, before the colon
  * @param paths the fields that may hold the id, in order of preference

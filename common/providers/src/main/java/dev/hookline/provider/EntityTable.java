@@ -5,7 +5,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Finds the entity that an event concerns. docs/reference/events.md lists the same rules. */
+/**
+ * Finds the id of the entity that an event is about, such as a pull request.
+ * docs/reference/events.md lists the same rules.
+ */
 public final class EntityTable {
   private final List<EntityRule> rules;
   private final Map<String, EntityRule> byType;

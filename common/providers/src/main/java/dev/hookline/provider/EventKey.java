@@ -7,12 +7,12 @@ import java.util.HexFormat;
 import java.util.regex.Pattern;
 
 /**
- * Identifies an event by its content, so that a webhook and the imported copy of the same event
- * have equal keys although their ids differ.
+ * Identifies an event by what happened. A webhook and the event that {@code hookline import}
+ * creates for the same action have different ids, but equal keys.
  *
- * @param name the event type, action and object, such as {@code pull_request:closed:1234}. It
- *     becomes part of an event id, which an erasure cannot change, so any text that people choose
- *     must be hashed with {@link #digest}.
+ * @param name the event type, action and object, such as {@code pull_request:closed:1234}. Free
+ *     text, such as a branch name, must be hashed with {@link #digest}, because the name becomes
+ *     part of an event id, from which personal data cannot be erased.
  * @param second the epoch second, for an action that can happen to one object repeatedly; otherwise
  *     0
  */
@@ -27,7 +27,7 @@ public record EventKey(String name, long second) {
     return ContentHash.of(text.getBytes(UTF_8)).substring(0, 16);
   }
 
-  /** Returns the id of the imported event. */
+  /** Returns the event id that {@code hookline import} gives to the event with this key. */
   public String eventId() {
     return PREFIX
         + (VALID_IN_ID.matcher(name).matches() ? name : ContentHash.of(name.getBytes(UTF_8)))
@@ -35,8 +35,8 @@ public record EventKey(String name, long second) {
   }
 
   /**
-   * Returns the value for the {@code import_keys} column, which is a hash of the name plus {@link
-   * #second}. The keys of the same action in consecutive seconds are therefore consecutive numbers.
+   * Returns this key as a number for the {@code import_keys} column: a 64-bit hash of the name, to
+   * which {@link #second} is added. The same action one second later thus gets the next number.
    */
   public long number() {
     return HexFormat.fromHexDigitsToLong(digest(name)) + second;

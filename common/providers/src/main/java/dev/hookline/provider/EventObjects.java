@@ -21,7 +21,10 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Collects the objects of an event: its accounts, its repository, and the provider's objects. */
+/**
+ * Collects the rows that an event writes to the object tables: its accounts, its repository, and
+ * whatever {@link Provider#objects} returns.
+ */
 final class EventObjects {
 
   private EventObjects() {}
@@ -48,9 +51,9 @@ final class EventObjects {
   }
 
   /**
-   * Returns the event's repository. Only payloads in GitHub's format say whether a repository is
-   * archived. Events that archive, unarchive or delete it have no event time, so their version
-   * comes from {@code repository.updated_at} or the time of receipt.
+   * Returns the row for the event's repository. An event that archives, unarchives or deletes the
+   * repository has no event time, so the row is then versioned by {@code repository.updated_at} or
+   * by the time of receipt.
    */
   private static Repository repository(ParsedEvent event, Origin ofEvent, String defaultBranch) {
     String change = event.type().equals("repository") ? event.action() : "";
@@ -68,10 +71,9 @@ final class EventObjects {
   }
 
   /**
-   * Returns the object without timestamps that lie too far after the event's receipt, as they do if
-   * the sender's clock is wrong. An optional timestamp becomes null. If a required timestamp is
-   * affected, the result is empty, unless the time of receipt {@linkplain #isReplaceable may
-   * replace it}. Due dates are exempt.
+   * Removes the object's timestamps that lie more than a day after {@code receivedAt}, except for
+   * due dates. An optional timestamp becomes null, and a required one becomes {@code receivedAt}.
+   * Returns empty if {@link #isReplaceable} forbids one of these replacements.
    */
   private static Optional<ModelObject> withoutFutureTimes(ModelObject object, Instant receivedAt) {
     Map<Column, @Nullable Object> replacements = new HashMap<>();
@@ -96,9 +98,9 @@ final class EventObjects {
   }
 
   /**
-   * Returns whether a future timestamp in this column may be replaced, so that the object is kept.
-   * Commits and pushes are always kept, because the commit graph needs them. So is a release with a
-   * future {@code created_at}, because GitHub copies that value from the release's commit.
+   * Returns whether a future timestamp in this column may be replaced, instead of dropping the
+   * whole object. That is true for nullable columns, for commits and pushes, which the commit graph
+   * needs, and for a release's {@code created_at}, which GitHub copies from a commit.
    */
   private static boolean isReplaceable(ModelObject object, Column column) {
     return column.nullable()

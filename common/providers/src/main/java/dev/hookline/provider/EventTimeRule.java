@@ -6,7 +6,7 @@ import java.util.List;
  * Maps an event type and action to the fields that hold the event time.
  *
  * @param eventType the provider's event type, or {@link #ANY}
- * @param when the action or condition, or {@link #ANY}
+ * @param when the event's action, a special case such as {@code closed, merged}, or {@link #ANY}
  * @param paths the fields, in order of preference; empty if the payload has no time
  */
 public record EventTimeRule(String eventType, String when, List<String> paths) {

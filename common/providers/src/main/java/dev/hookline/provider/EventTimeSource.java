@@ -7,9 +7,15 @@ import java.time.Instant;
 public enum EventTimeSource {
   /** The time is from the payload. */
   PAYLOAD("payload"),
-  /** The payload has no time, so the time of receipt is used. The event counts for no metric. */
+  /**
+   * The payload has no time, so the time of receipt is used. The event is left out of the hourly
+   * counts.
+   */
   RECEIVED("received"),
-  /** The payload's time is more than a day after the receipt. The event counts for no metric. */
+  /**
+   * The payload's time is more than a day after the time of receipt. The event is left out of the
+   * hourly counts.
+   */
   FUTURE("future");
 
   /**
@@ -28,7 +34,7 @@ public enum EventTimeSource {
     return time.isAfter(receivedAt.plus(MAX_CLOCK_SKEW));
   }
 
-  /** Returns the stored name. */
+  /** Returns the value for the {@code event_time_source} column of {@code normalized_events}. */
   public String wireName() {
     return wireName;
   }

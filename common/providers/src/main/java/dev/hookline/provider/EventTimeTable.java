@@ -49,7 +49,7 @@ public final class EventTimeTable {
   /**
    * Returns the first valid time in the matching rule's fields; empty if there is none.
    *
-   * @param when the action or condition
+   * @param when the event's action, or a provider's special case such as {@code closed, merged}
    */
   public Optional<Instant> read(String eventType, String when, Fields fields) {
     Map<String, List<String>> byCondition = pathsByCondition(eventType);

@@ -9,11 +9,14 @@ import java.util.Optional;
  * The values that a provider extracts from a payload.
  *
  * @param time the event time; empty if the payload has none
- * @param credit the metric counts; they apply only if the time is valid
+ * @param credit what the event adds to the hourly counts; ignored if the time is empty or in the
+ *     future
  */
 public record ExtractedEvent(Subject subject, Optional<Instant> time, Credit credit) {
 
-  /** Creates a result that has only a time, without a subject or metric counts. */
+  /**
+   * Creates a result with only an event time. It names no repository or actor, and counts nothing.
+   */
   public static ExtractedEvent at(Optional<Instant> time) {
     return new ExtractedEvent(new Subject("", 0, "", Actor.NONE, ""), time, Credit.NOTHING);
   }

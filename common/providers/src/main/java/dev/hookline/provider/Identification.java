@@ -10,14 +10,16 @@ public sealed interface Identification {
   /** The start of the delivery id of every event that {@code hookline import} sends. */
   String IMPORT_PREFIX = "import:";
 
-  /** The start of the delivery id of every event that {@code hookline reconcile} sends. */
+  /**
+   * The start of the delivery id of a missed GitLab event that {@code hookline reconcile} sends.
+   */
   String RECONCILE_PREFIX = "reconcile:";
 
   /**
    * Identifies an event by a hash of its type and body (see {@link #contentId}). This is for
    * providers that use different ids when two webhooks send the same event.
    *
-   * @param header the optional header with the delivery's id
+   * @param header the name of the HTTP header that may hold the delivery id
    * @param typeField the body's field that holds the event type, for error messages
    * @param type the value of that field
    */
@@ -37,9 +39,9 @@ public sealed interface Identification {
   }
 
   /**
-   * Returns an event id that is the hash of the event type and the body. For an event from {@code
-   * hookline import} or {@code hookline reconcile}, it returns the delivery id instead, because two
-   * runs can build different bodies for the same event.
+   * Returns the hash of the event type and the body as an event id. If the delivery id starts with
+   * {@link #IMPORT_PREFIX} or {@link #RECONCILE_PREFIX}, returns the delivery id instead, because
+   * two runs of those commands can build different bodies for the same event.
    */
   static String contentId(String deliveryId, String eventType, byte[] body) {
     return deliveryId.startsWith(IMPORT_PREFIX) || deliveryId.startsWith(RECONCILE_PREFIX)

@@ -12,13 +12,16 @@ public final class LabelValidator {
 
   private LabelValidator() {}
 
-  /** Returns whether the value is a valid label; false for null. */
+  /**
+   * Returns whether the value consists of 1 to 255 printable ASCII characters without spaces.
+   * Returns false for null.
+   */
   public static boolean isLabel(String value) {
     return EventIdentity.isEventId(value);
   }
 
   /**
-   * Returns the error for a missing or invalid label.
+   * Returns the error message for a missing or invalid id or event type.
    *
    * @param name the header or field, such as {@code header X-GitHub-Event}
    */

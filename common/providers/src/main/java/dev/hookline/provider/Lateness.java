@@ -21,8 +21,8 @@ public record Lateness(Duration allowedLateness) implements Serializable {
   }
 
   /**
-   * Returns the start of the hour that contains a time, also before 1970. Both are epoch
-   * milliseconds.
+   * Returns the start of the hour that contains the given time. Both are epoch milliseconds, and
+   * may be negative.
    */
   public static long hourOf(long epochMillis) {
     return Math.floorDiv(epochMillis, HOUR_MILLIS) * HOUR_MILLIS;

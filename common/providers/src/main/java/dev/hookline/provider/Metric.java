@@ -16,7 +16,7 @@ public enum Metric {
   REVIEWS("reviews"),
   /** Review comments made, credited to the commenter at {@code comment.created_at}. */
   REVIEW_COMMENTS("review_comments"),
-  /** Sum over reviews of submitted_at − the pull request's created_at, in milliseconds. */
+  /** The total time from the creation of a pull request to each of its reviews, in milliseconds. */
   REVIEW_LATENCY_MS("review_latency_ms"),
   /** Number of reviews in {@link #REVIEW_LATENCY_MS}. */
   REVIEW_LATENCY_COUNT("review_latency_count"),
@@ -31,7 +31,7 @@ public enum Metric {
     this.column = column;
   }
 
-  /** Returns the column name. */
+  /** Returns the name of this metric's column in {@code employee_metrics_hourly}. */
   public String column() {
     return column;
   }

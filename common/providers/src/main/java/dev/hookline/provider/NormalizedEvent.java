@@ -16,9 +16,11 @@ import java.util.Objects;
  * A row of {@code normalized_events}, derived only from its Kafka record. It must not be modified,
  * because it is passed on without copying.
  *
- * @param identity the org, source and event_id columns
- * @param importKeys the import_keys column, with the {@link EventKey#number} of each key
- * @param objects the rows of the object tables
+ * @param identity the {@code org}, {@code source} and {@code event_id} columns
+ * @param importKeys the {@linkplain EventKey#number numbers} by which {@code hookline import}
+ *     recognises that this event is already stored
+ * @param objects the pull requests, issues and other objects that the event describes, which are
+ *     stored in their own tables
  */
 public record NormalizedEvent(
     EventIdentity identity,
@@ -30,15 +32,15 @@ public record NormalizedEvent(
     List<Long> importKeys,
     List<ModelObject> objects) {
   /**
-   * The delivery's metadata, stored in the event_type, delivery_id, hook_id, received_at,
-   * batch_position, content_hash, topic_id, kafka_partition and kafka_offset columns.
+   * How the event was delivered, and where its record is in Kafka.
    *
    * @param deliveryId empty if the provider sends none
    * @param hookId empty if the provider sends none
    * @param receivedAt when the gateway received it
    * @param contentHash the body's SHA-256, as 64 hex digits
    * @param topicId Kafka's id of the topic; empty until {@link NormalizedEvent#inTopic} sets it
-   * @param retriesDiffer see {@link dev.hookline.contract.WebhookRecord#retriesDiffer}; no column
+   * @param retriesDiffer see {@link dev.hookline.contract.WebhookRecord#retriesDiffer}; not stored
+   *     in ClickHouse
    */
   public record Receipt(
       String eventType,
@@ -53,38 +55,36 @@ public record NormalizedEvent(
       int batchPosition) {}
 
   /**
-   * What happened, where, and who did it, stored in the action, repo_id, repo_name, actor_id,
-   * actor_login, actor_kind and entity_id columns.
+   * What happened, in which repository, and who did it.
    *
    * @param action empty if the event type has no actions
-   * @param repoId GitHub's repository id or Jira's project id; 0 if there is none
-   * @param repoName owner/name or the project's key; may be empty
+   * @param repoId the provider's id of the repository or project; 0 if there is none
+   * @param repoName {@code owner/name}, or Jira's project key; may be empty
    * @param entityId kind and id, such as {@code pull_request:1234}; may be empty
    */
   public record Subject(
       String action, long repoId, String repoName, Actor actor, String entityId) {}
 
   /**
-   * When the event happened, stored in the payload_time, event_time, event_time_source and late
-   * columns.
+   * When the event happened.
    *
    * @param payloadTime the time in the payload; the epoch if there is none
-   * @param eventTime the time in the payload, or else the time of receipt; whole milliseconds
+   * @param eventTime the time in the payload, or the time of receipt if there is none; whole
+   *     milliseconds
    * @param late whether the event arrived after its hourly window had closed
    */
   public record EventTime(
       Instant payloadTime, Instant eventTime, EventTimeSource source, boolean late) {}
 
   /**
-   * What the event adds to the hourly metrics and for whom, stored in the person_id, person_login
-   * and contributions columns.
+   * What the event adds to the hourly activity counts, and for which person.
    *
    * @param personId the credited person; empty if the counts go only into the totals
-   * @param personLogin the person's display name; empty if personId is empty
+   * @param personLogin the person's display name; empty if {@code personId} is empty
    * @param contributions the amount to add to each metric; ordered as {@link Metric}, unmodifiable
    */
   public record Credit(String personId, String personLogin, Map<Metric, Long> contributions) {
-    /** The credit of an event that counts for no metric. */
+    /** The value for an event that adds nothing to the hourly counts. */
     public static final Credit NOTHING = new Credit("", "", Map.of());
 
     /** Copies the map into a fixed order, so that the row always encodes to the same bytes. */
@@ -106,11 +106,11 @@ public record NormalizedEvent(
   }
 
   /**
-   * The body, stored in the payload and payload_size columns. The arrays are shared, not copied.
+   * The event's request body. The arrays are shared, not copied.
    *
    * @param body the bytes as received; null if there are more than {@link #MAX_STORED_BYTES}
-   * @param json the payload column: the body's JSON as valid UTF-8, or null if the body is null. It
-   *     is usually the same array as the body.
+   * @param json the {@code payload} column: the body's JSON as valid UTF-8, or null if the body is
+   *     null. It is usually the same array as the body.
    * @param size the size of the received body, in bytes
    */
   public record Payload(byte[] body, byte[] json, ContentType contentType, long size) {
@@ -153,7 +153,7 @@ public record NormalizedEvent(
     objects = List.copyOf(objects);
   }
 
-  /** Returns a copy with the given Kafka topic id in its receipt. */
+  /** Returns a copy with the given Kafka topic id. */
   public NormalizedEvent inTopic(String topicId) {
     Receipt receiptInTopic =
         new Receipt(

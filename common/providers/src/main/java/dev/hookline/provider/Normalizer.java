@@ -4,8 +4,8 @@ import dev.hookline.contract.WebhookRecord;
 import java.io.Serializable;
 
 /**
- * Converts a Kafka record to a row. It uses no clock and no state, so a replay gives the same row.
- * It is Serializable, because Flink sends it to the TaskManagers.
+ * Converts a Kafka record to a row of {@code normalized_events}. It uses no clock and no state, so
+ * a replay gives the same row.
  */
 public interface Normalizer extends Serializable {
 

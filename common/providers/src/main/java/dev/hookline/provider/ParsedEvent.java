@@ -11,8 +11,8 @@ import java.time.Instant;
 
 /**
  * An event with its parsed fields, from which {@link Provider#objects} builds the rows of the
- * object tables. Its methods create each row's {@link Origin}, whose version decides which of
- * several states of an object ClickHouse keeps.
+ * object tables. Each row needs an {@link Origin} from one of this record's methods. The origin
+ * contains the row's version, and ClickHouse keeps the highest version of each object.
  *
  * <p>Versions use only values that {@code normalized_events} stores, so a rebuild computes the same
  * versions. Objects must not depend on {@code time.late()}, because that flag depends on a setting
@@ -26,7 +26,7 @@ public record ParsedEvent(
     return receipt.eventType();
   }
 
-  /** Returns the action; may be empty. */
+  /** Returns the event's action, such as {@code opened}, or the empty string if it has none. */
   public String action() {
     return subject.action();
   }
@@ -37,11 +37,11 @@ public record ParsedEvent(
   }
 
   /**
-   * Returns an origin for a row that replaces the object's states with an earlier {@code
-   * changedAt}.
+   * Returns an {@link Origin} whose version makes ClickHouse keep the object's row with the latest
+   * {@code changedAt}.
    *
-   * @param changedAt a time from the payload. The time of receipt differs between duplicates, so
-   *     use it only if nothing else orders the states
+   * @param changedAt when the object changed. Prefer a time from the payload, because the time of
+   *     receipt differs between redeliveries.
    * @param rank 0 to 3, such as a {@link StateRank}; of two states with the same time, the higher
    *     rank wins
    */
@@ -58,8 +58,8 @@ public record ParsedEvent(
   }
 
   /**
-   * Returns an origin for a row that later states must not replace. The row with the earliest time
-   * wins, and it also wins over every row created with {@link #latest}.
+   * Returns an {@link Origin} whose version makes ClickHouse keep the object's row with the
+   * earliest {@code at}. Such a row also wins over every row versioned with {@link #latest}.
    *
    * @param at may be the time of receipt
    */
@@ -76,8 +76,9 @@ public record ParsedEvent(
   }
 
   /**
-   * Returns an origin as described for {@link #latest}, or a {@link #provisional} origin if the
-   * time is in the future, so that a wrongly dated state does not hide the real states that follow.
+   * Implements {@link #latest}. If {@code changedAt} is more than a day after the time of receipt,
+   * returns a {@link #provisional} origin instead, so that a wrongly dated row does not hide later
+   * updates.
    */
   private Origin latestOrProvisional(Instant changedAt, int rank, long hash) {
     return EventTimeSource.isFuture(changedAt, receipt.receivedAt())

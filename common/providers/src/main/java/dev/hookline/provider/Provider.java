@@ -112,11 +112,11 @@ public interface Provider {
   PathTree requiredFields(String eventType);
 
   /**
-   * Returns the path of the payload's main JSON object, such as {@code pull_request}, for event
-   * types that count for a metric. The event is rejected if that path holds a value other than an
-   * object or null.
+   * Returns the path of the payload's main JSON object, such as {@code pull_request}. The job
+   * rejects the event if the value at that path is neither an object nor null.
    *
-   * @return a path from {@link #requiredFields}; empty for other event types
+   * @return a path from {@link #requiredFields}; empty for event types that add nothing to the
+   *     hourly counts
    */
   default Optional<String> mainObject(String eventType) {
     return Optional.empty();
@@ -148,9 +148,9 @@ public interface Provider {
   }
 
   /**
-   * Returns the keys by which an import recognises that this event is already stored. The event's
-   * own key comes first, followed by the keys of other events whose data this event includes, such
-   * as one key for each commit of a push.
+   * Returns the keys by which {@code hookline import} recognises that this event is already stored.
+   * The event's own key comes first. Further keys stand for events that this one makes redundant;
+   * for example, a push has a key for each of its commits.
    *
    * @return empty if the type is not imported, or the payload lacks a part of the key
    */

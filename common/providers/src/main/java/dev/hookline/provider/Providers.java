@@ -35,7 +35,9 @@ public final class Providers {
 
   private Providers() {}
 
-  /** Returns the providers by name, in registration order; unmodifiable. */
+  /**
+   * Returns the built-in providers by name, without the custom sources. The map is unmodifiable.
+   */
   public static Map<String, Provider> all() {
     return ALL;
   }
@@ -48,7 +50,7 @@ public final class Providers {
         : Optional.ofNullable(ALL.get(name));
   }
 
-  /** Returns the names, separated by commas, for error messages. */
+  /** Returns the names of the built-in providers, separated by commas, for error messages. */
   public static String names() {
     return String.join(", ", ALL.keySet());
   }

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * commits or its tag.
  */
 public final class PushReader {
-  /** The fields of a push, without those of its commits. */
+  /** The payload paths to read for a push, apart from the {@code commits} array. */
   public static final List<String> PATHS =
       List.of("ref", "before", "after", "created", "deleted", "forced");
 
@@ -32,7 +32,7 @@ public final class PushReader {
   private static final String TAGS = "refs/tags/";
 
   /**
-   * The values of a push whose fields differ between providers.
+   * The values of a push that each provider reads from different fields.
    *
    * @param taggedCommit the commit of a pushed tag; empty if unknown. For an annotated tag, {@code
    *     after} is the tag object and not the commit.
@@ -60,7 +60,10 @@ public final class PushReader {
         commit -> !commit.string("id").isEmpty());
   }
 
-  /** Returns the objects of a push; none if its ref is neither a branch nor a tag. */
+  /**
+   * Returns the push, followed by its commits or its tag. Returns an empty list if the event names
+   * no repository, or if the ref is neither a branch nor a tag.
+   */
   public static List<ModelObject> read(ParsedEvent event, Details details) {
     Fields fields = event.fields();
     String ref = fields.text("ref");
@@ -103,8 +106,8 @@ public final class PushReader {
   }
 
   /**
-   * Returns an import key for each commit of a push, because an import may report a push that ends
-   * at any of these commits.
+   * Returns an {@link EventKey} for each commit of a push. {@code hookline import} may group the
+   * commits into pushes differently, so it must recognise a push that ends at any of them.
    */
   public static List<EventKey> importKeys(String prefix, Fields fields) {
     String ref = fields.text("ref");
@@ -121,8 +124,9 @@ public final class PushReader {
   }
 
   /**
-   * Returns the pushed commits, oldest first. A test delivery may list them newest first, and
-   * include the commit before the push.
+   * Returns the pushed commits, oldest first, and without the {@code before} commit. This corrects
+   * the test deliveries of some git hosts, which list the newest commit first and include {@code
+   * before}.
    */
   private static List<Fields> oldestFirst(List<Fields> listed, String beforeSha, String afterSha) {
     List<Fields> commits = new ArrayList<>(listed);

@@ -2,7 +2,8 @@ package dev.hookline.provider;
 
 /**
  * Ranks the states of an issue, pull request or incident. Of two states with the same time, the
- * higher rank wins. Stored versions contain these numbers, so they must not change.
+ * higher rank wins. The numbers must not change, because they are part of the row versions in
+ * ClickHouse.
  */
 public final class StateRank {
   private static final int CREATED = 0;

@@ -24,8 +24,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Converts a record from any provider into a {@link NormalizedEvent} with its objects. All the
- * fields that the provider needs are read from the body together.
+ * Converts a Kafka record from any source into a {@link NormalizedEvent}, including the objects
+ * that the event describes, such as a pull request.
  */
 public final class WebhookNormalizer implements Normalizer {
   private static final long serialVersionUID = 1L;
@@ -133,7 +133,10 @@ public final class WebhookNormalizer implements Normalizer {
             /* objects= */ List.of()));
   }
 
-  /** Uses the payload's time, or the time of receipt if the payload has no time. */
+  /**
+   * Returns the event time, where it came from, and whether the event is late. The event time is
+   * {@code payloadTime} if present, and otherwise {@code receivedAt}.
+   */
   private EventTime eventTime(Optional<Instant> payloadTime, Instant receivedAt) {
     if (payloadTime.isEmpty()) {
       return new EventTime(Instant.EPOCH, receivedAt, EventTimeSource.RECEIVED, /* late= */ false);
@@ -145,10 +148,8 @@ public final class WebhookNormalizer implements Normalizer {
   }
 
   /**
-   * Reads the fields from the payload in the form in which it will be stored, so that {@code
-   * hookline rebuild} later produces the same objects. The stored form can differ from the received
-   * one, because the parser accepts some invalid UTF-8, such as overlong encodings, which is stored
-   * as U+FFFD.
+   * Reads the fields from the payload as ClickHouse will store it, with invalid UTF-8 replaced by
+   * U+FFFD. {@code hookline rebuild} reads the stored payload, and must get the same values.
    *
    * @param stored null if the payload is too large to store
    */
@@ -161,10 +162,8 @@ public final class WebhookNormalizer implements Normalizer {
   }
 
   /**
-   * Rejects an event whose main object, such as {@code pull_request}, has the wrong JSON type. A
-   * string, number or array there means that the body does not match its event type, and storing a
-   * row would hide that. A missing or null object is valid, and results in a row that counts for no
-   * metric.
+   * Returns a rejection if the payload's main field, such as {@code pull_request}, is neither a
+   * JSON object nor null nor absent. Such a body does not match its event type.
    */
   private static Optional<Unreadable> validateMainObject(
       String eventType, String path, Fields fields) {

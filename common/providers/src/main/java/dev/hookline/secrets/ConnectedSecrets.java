@@ -26,7 +26,10 @@ public final class ConnectedSecrets {
 
   private ConnectedSecrets() {}
 
-  /** Returns the public name of a connection's secret. It reveals nothing about the value. */
+  /**
+   * Returns the name under which metrics and {@code hookline status} show a stored secret. The name
+   * is built from the connection's revision and the secret's position, not from its value.
+   */
   public static String nameOf(ConnectionStore.Webhook webhook, Secret secret) {
     int position = webhook.secrets().indexOf(secret);
     return "connect-" + webhook.revision() + "-" + (position < 0 ? "previous" : position + 1);
@@ -93,8 +96,8 @@ public final class ConnectedSecrets {
   }
 
   /**
-   * Replaces the demo's public secrets with a private one, because a gateway with a real connection
-   * may be reachable from the internet. The demo keeps working with the replacement.
+   * Replaces the demo's publicly known secrets with {@code replacement}. Once a real sender is
+   * connected, the gateway may be reachable from the internet, where anyone could sign with them.
    */
   private static OrganisationConfig withoutPublicSecrets(
       OrganisationConfig org, Secret replacement) {

@@ -19,7 +19,8 @@ import java.util.Set;
 /**
  * The settings of an organisation whose webhooks the gateway accepts.
  *
- * @param secrets by source; a delivery may be signed with any secret of its source
+ * @param secrets the webhook secrets by source name; a delivery may be signed with any secret of
+ *     its source
  * @param sources the descriptions of custom sources, by name; each {@linkplain
  *     CustomSources#resolve replaces or extends} a shipped description
  * @param rateLimit empty if there is no limit
@@ -46,7 +47,6 @@ public record OrganisationConfig(
     this(secrets, Map.of(), rateLimit);
   }
 
-  /** Returns a copy with other secrets. */
   public OrganisationConfig withSecrets(Map<String, List<WebhookSecret>> newSecrets) {
     return new OrganisationConfig(newSecrets, sources, rateLimit);
   }

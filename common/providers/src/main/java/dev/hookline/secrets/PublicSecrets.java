@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Finds the secrets of conf/demo.yaml, which are public. */
+/** Detects the demo's webhook secrets, which anyone can read in {@code conf/demo.yaml}. */
 public final class PublicSecrets {
 
   private static final Set<String> PUBLIC =
@@ -28,7 +28,10 @@ public final class PublicSecrets {
     return contains(secret) || secret.name().equals(Optional.of(ConnectedSecrets.DEMO_NAME));
   }
 
-  /** Throws a {@link SettingException} if an organisation has a public secret. */
+  /**
+   * Throws a {@link SettingException} if an organisation uses one of the demo's publicly known
+   * secrets.
+   */
   public static void reject(Map<String, OrganisationConfig> organisations) {
     List<String> settings = find(organisations);
     if (!settings.isEmpty()) {
@@ -40,8 +43,7 @@ public final class PublicSecrets {
   }
 
   /**
-   * Returns the names of the settings that hold a public secret. They are sorted so that the error
-   * message is stable, because a reload of the settings compares error messages.
+   * Returns the sorted names of the settings that hold one of the demo's publicly known secrets.
    */
   public static List<String> find(Map<String, OrganisationConfig> organisations) {
     List<String> settings = new ArrayList<>();

@@ -12,7 +12,8 @@ import java.util.stream.Stream;
 /**
  * A secret with which a source may sign its deliveries.
  *
- * @param name shown in metrics and status; defaults to the position in the list
+ * @param name shown in metrics and status; defaults to the secret's position among those of its
+ *     source
  * @param until the expiry: deliveries received at or after it do not match; empty if it never
  *     expires
  */

@@ -24,8 +24,8 @@ import java.util.stream.Stream;
 final class Backlog {
 
   /**
-   * Maximum number of objects in a batch. A scope that costs more is a large scope, and is computed
-   * by the thread that calls {@link FactStore#updateLarge}.
+   * The number of objects to read at which a batch is full. A scope that alone needs more is a
+   * <em>large</em> scope, and is computed by the thread that calls {@link FactStore#updateLarge}.
    */
   static final long MAX_BATCH_OBJECTS = 50_000;
 
@@ -38,8 +38,8 @@ final class Backlog {
    *
    * @param since the scope's facts already include all inserts before this time
    * @param ids the ids of the scope's objects that have changed
-   * @param isRerouted whether the scope's input from the router has changed: its incidents, its
-   *     reports, or a name that it looked up
+   * @param isRerouted whether organisation-wide input of the scope has changed: its incidents, its
+   *     deployment reports, or an account or repository name that it uses
    * @param isUrgent true if new events are waiting; false if the scope only has to be compared with
    *     its stored facts, as after a start
    */
@@ -54,7 +54,7 @@ final class Backlog {
 
     /**
      * Returns whether this task is a daily check, which recomputes a cached scope from scratch to
-     * detect stale facts. A check does not hold back the watermark.
+     * detect stale facts. {@link Backlog#currentAt} does not wait for such a task.
      */
     boolean isCheck() {
       return since.equals(Instant.MAX) && !isUrgent;
@@ -103,7 +103,7 @@ final class Backlog {
   /**
    * Adds several tasks atomically.
    *
-   * @param regroupedScopes the scopes between which a repository has moved. They are computed in
+   * @param regroupedScopes the scopes that a repository has left or joined. They are computed in
    *     the same batch, because the repository's facts would otherwise be missing or doubled for a
    *     while.
    */
@@ -117,10 +117,7 @@ final class Backlog {
     regrouped.removeIf(condition);
   }
 
-  /**
-   * Schedules the daily check of a scope that was updated incrementally, unless a check is already
-   * scheduled.
-   */
+  /** Schedules a {@link Task#isCheck daily check} of a scope, unless one is already scheduled. */
   synchronized void scheduleCheck(Scope scope) {
     checkAt.putIfAbsent(scope, nanoTime.getAsLong() + checkDelay.toNanos());
   }
@@ -175,7 +172,8 @@ final class Backlog {
   }
 
   /**
-   * Queues a running scope again, because a name that it looked up changed during the computation.
+   * Queues a running scope again, because an account or repository name that it uses changed during
+   * the computation.
    */
   synchronized void repeat(Scope scope) {
     add(Task.rerouted(scope, running.get(scope).since()));
@@ -191,8 +189,8 @@ final class Backlog {
    * Requeues a scope whose batch has failed. The thread for large scopes retries it, so that
    * another failure does not delay the small scopes.
    *
-   * <p>The first retry contains one scope, and each further retry twice as many. This isolates a
-   * scope that causes the failure, and still catches up quickly after an outage.
+   * <p>The first retry batch contains one scope, and the size doubles with each further batch. This
+   * isolates a scope that causes the failure, and still catches up quickly after an outage.
    */
   synchronized void fail(Scope scope) {
     putBack(scope, RETRY_DELAY);

@@ -34,9 +34,7 @@ final class BatchUpdater {
 
   private static final Logger LOG = LoggerFactory.getLogger(BatchUpdater.class);
 
-  /**
-   * The fact tables that CI and issue scopes write, which can be filtered by run id or issue id.
-   */
+  /** The fact tables of CI and issue scopes, whose rows can be selected by run id or issue id. */
   private static final Map<String, Set<String>> PART_TABLES =
       Map.of(
           Scope.CI, Set.of("fact_workflow_runs", "fact_workflow_jobs"),
@@ -44,7 +42,7 @@ final class BatchUpdater {
 
   private final Map<Scope, Mark> results = new HashMap<>();
 
-  /** The checksum of each scope that ran out of heap, possibly after writing some of its rows. */
+  /** The checksum of the fact rows of each scope that ran out of heap during its update. */
   private final Map<Scope, Long> abortedChecksums = new HashMap<>();
 
   private final ClickHouseClient clickHouse;
@@ -79,8 +77,8 @@ final class BatchUpdater {
   }
 
   /**
-   * Computes the batch, and returns the final mark of each scope. A scope that is missing from the
-   * result must be retried as a large scope.
+   * Computes the batch, and returns each scope's new state for {@code fact_scopes}. A scope that is
+   * missing from the result must be retried as a large scope.
    */
   Map<Scope, Mark> run(List<Task> tasks) {
     List<Scope> whole = new ArrayList<>();
@@ -118,8 +116,8 @@ final class BatchUpdater {
   }
 
   /**
-   * Returns whether it is enough to recompute the changed runs or issues. This requires the scope's
-   * other rows to be correct, so it is not possible after a failure.
+   * Returns whether it is enough to recompute a scope's changed CI runs or issues. It is not enough
+   * after a failed update, because the scope's other rows may then be wrong.
    */
   private boolean isPartial(Task task) {
     return (task.scope().is(Scope.CI) || task.scope().is(Scope.ISSUES))
@@ -202,8 +200,8 @@ final class BatchUpdater {
   }
 
   /**
-   * Removes and returns the cache entry. Returns null if there is none, or if the deploying
-   * workflows have changed, because the entry then lacks their runs.
+   * Removes and returns the scope's cache entry. Returns null if there is none, or if it is
+   * outdated because the set of workflows that count as deployments has changed.
    */
   private ScopeCache.@Nullable Entry takeIfValid(Scope scope, DeliveryScope snapshot) {
     ScopeCache.Entry cached = environment.cache().remove(scope);
@@ -244,8 +242,8 @@ final class BatchUpdater {
   }
 
   /**
-   * Runs the daily check, which recomputes a cached scope from scratch. It uses the cached objects,
-   * so a difference means stale facts and cannot come from a new event.
+   * Runs the daily check, which recomputes a scope from its cached objects. Since these include no
+   * newer events, any difference means that an incremental update left stale facts.
    */
   private void check(Scope scope, Reservation heap) {
     ScopeCache.Entry entry = environment.cache().remove(scope);
@@ -285,9 +283,7 @@ final class BatchUpdater {
         reader, ObjectSelector.ofRepositories(reader, context.router(), keys, ids), ids);
   }
 
-  /**
-   * Recomputes only the changed runs or issues. If the whole scope is needed, it records no result.
-   */
+  /** Recomputes only the changed CI runs or issues. Records no result if that is not enough. */
   private void updatePart(Task task, Reservation heap) {
     Scope scope = task.scope();
     ObjectReader reader = reader(scope, heap);
@@ -324,7 +320,7 @@ final class BatchUpdater {
     return environment.cache().reserve(environment.isLarge());
   }
 
-  /** Wraps a computation so that it tells the router which names the scope has looked up. */
+  /** Wraps a computation so that the router learns which account and repository names it used. */
   private ScopeComputation recordingLookups(
       Scope scope, DeliveryScope snapshot, ScopeComputation computation) {
     return facts -> {
@@ -335,7 +331,10 @@ final class BatchUpdater {
     };
   }
 
-  /** Runs a computation and records its mark. {@code otherChecksum} covers the rows not read. */
+  /**
+   * Runs a computation, writes the rows that differ, and records the scope's new state. The
+   * checksum of the scope's fact rows that are not in {@code rows} is {@code otherChecksum}.
+   */
   private void compare(
       Scope scope,
       ScopeComputation computation,
@@ -358,9 +357,9 @@ final class BatchUpdater {
   }
 
   /**
-   * Runs an action within a heap reservation. Scopes that exceed it get no result, and so are
-   * retried as large scopes. A scope fails only in an audit, or if it was already computed alone
-   * and from scratch, since an update from the cache may need more heap than a new computation.
+   * Runs an action with a heap limit. If it exceeds the limit, its unfinished scopes get no result,
+   * and so are retried as large scopes. They are marked as failed instead in an audit, or if the
+   * action already was the computation of a single large, uncached scope.
    */
   private void withHeap(List<Scope> scopes, Consumer<Reservation> action) {
     boolean wasCached = environment.cache().contains(scopes.get(0));

@@ -24,8 +24,9 @@ record ChangedIds(Map<String, Set<String>> byGroup, Set<String> overflowed) {
           Map.of(), InputTable.ALL.stream().map(InputTable::group).collect(Collectors.toSet()));
 
   /**
-   * Returns the changed ids of one group. The group is marked as overflowed if it has more than
-   * {@link #MAX_IDS} ids, or if they would fill half of the maximum size of a query parameter.
+   * Returns an instance with the changed ids of one table group. The group is marked as overflowed
+   * instead if there are more than {@link #MAX_IDS} ids, or if they would take up half of the
+   * maximum length of a query parameter.
    */
   static ChangedIds of(String group, Set<String> ids) {
     boolean fits =

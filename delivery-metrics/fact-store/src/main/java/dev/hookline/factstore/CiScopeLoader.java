@@ -69,8 +69,8 @@ final class CiScopeLoader {
   }
 
   /**
-   * Loads whole scopes, and returns the computation of each. The objects of a large scope are read
-   * only when its computation runs, one page of runs at a time.
+   * Returns a computation for each whole scope. The objects of small scopes are read immediately. A
+   * large scope is read when its computation runs, a few thousand workflow runs at a time.
    */
   Map<Scope, ScopeComputation> load(
       ObjectReader reader, List<Scope> scopes, Predicate<Scope> isLarge) {

@@ -50,13 +50,16 @@ final class FactComparison {
   }
 
   /**
-   * Returns a result without differences, in which the given number of scopes were not verified.
+   * Returns an audit result that reports no differences and the given number of unverified scopes.
    */
   static Result unverified(long scopes) {
     return result(0, scopes, List.of(), Optional.empty());
   }
 
-  /** Waits until the facts include the objects that the audit covers, and then compares them. */
+  /**
+   * Waits until the worker has processed the objects that the audit covers, and then compares the
+   * stored facts with recomputed ones.
+   */
   Result run() throws InterruptedException {
     Optional<Result> behind = await(request.writtenAt());
     if (behind.isPresent()) {

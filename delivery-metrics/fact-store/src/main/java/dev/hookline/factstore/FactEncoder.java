@@ -74,8 +74,8 @@ final class FactEncoder {
 
   /**
    * Returns the first 64 bits of the SHA-256 of the fact's key. For a workflow job, the top byte is
-   * the number of its 91-day period instead, so that {@code fact_workflow_jobs} is roughly sorted
-   * by time. Stored row ids are derived from this value, so it must not change.
+   * the job's time in units of 91 days, so that {@code fact_workflow_jobs} is roughly sorted by
+   * time. Stored row ids are derived from this value, so the algorithm must not change.
    */
   long keyHash() {
     long hash = key.hash(sha256);

@@ -66,7 +66,6 @@ public final class FactProgress {
    */
   public record Failure(String org, long scopes, String scope, String error) {
 
-    /** Describes the failure for an operator. */
     public String line() {
       return withoutError() + ": " + error;
     }
@@ -101,7 +100,6 @@ public final class FactProgress {
           failures.stream().filter(failure -> failure.org().equals(org)).toList());
     }
 
-    /** Returns the number of scopes that cannot be computed. */
     public long failedScopes() {
       return failures.stream().mapToLong(Failure::scopes).sum();
     }
@@ -156,7 +154,7 @@ public final class FactProgress {
       return includes(Instant.EPOCH);
     }
 
-    /** Returns how old the facts are. */
+    /** Returns how far the facts lag behind: the time from {@code currentAt} to {@code now}. */
     public Duration age() {
       return includes(now) ? Duration.ZERO : Duration.between(currentAt, now);
     }
@@ -178,7 +176,6 @@ public final class FactProgress {
 
   private final ClickHouseClient clickHouse;
 
-  /** Creates a reader without sending a query. */
   public FactProgress(ClickHouseClient clickHouse) {
     this.clickHouse = clickHouse;
   }

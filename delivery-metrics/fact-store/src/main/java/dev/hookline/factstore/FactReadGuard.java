@@ -24,8 +24,8 @@ public final class FactReadGuard {
       """;
 
   /**
-   * Checks the fact rows against the checksums in {@code fact_scopes}. This detects rows of a
-   * paused writer that arrived after another writer had finished the scope.
+   * Compares the checksum of the fact rows with the checksums in {@code fact_scopes}. This detects
+   * late inserts, as from a worker that was paused while another worker updated the same scope.
    */
   private static final String MATCHES_MARKS =
       """
@@ -37,13 +37,13 @@ public final class FactReadGuard {
 
   private final ClickHouseClient clickHouse;
 
-  /** Creates a guard without sending a query. */
   public FactReadGuard(ClickHouseClient clickHouse) {
     this.clickHouse = clickHouse;
   }
 
   /**
-   * Returns the token to pass to {@link #isConsistent}, or empty while an update is in progress.
+   * Returns a version of the organisation's facts to pass to {@link #isConsistent}, or empty while
+   * an update is in progress.
    */
   public OptionalLong begin(String org) {
     JsonNode marks = row(Sql.of(MARKS), org);
@@ -53,8 +53,8 @@ public final class FactReadGuard {
   }
 
   /**
-   * Returns whether the tables contain only finished updates, and have not changed since {@link
-   * #begin}.
+   * Returns whether the organisation's facts contain only finished updates, and have not changed
+   * since the call of {@link #begin}.
    */
   public boolean isConsistent(String org, long begin) {
     List<Sql> checksums =

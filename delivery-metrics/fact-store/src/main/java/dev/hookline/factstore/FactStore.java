@@ -52,8 +52,8 @@ public final class FactStore {
     static final Limits DEFAULT = ofHeap(Runtime.getRuntime().maxMemory());
 
     /**
-     * Returns the limits for a heap of the given size. They leave 30 % of the heap, and normally at
-     * least 64 MiB, to the write buffers and the worker's other tasks.
+     * Returns the limits for a JVM heap of the given size. The store gets up to 70 % of it, and
+     * normally leaves at least 64 MiB to the write buffers and the worker's other tasks.
      */
     static Limits ofHeap(long bytes) {
       long share = Math.min(bytes / 10 * 7, bytes - (64 << 20));
@@ -134,7 +134,7 @@ public final class FactStore {
   }
 
   /**
-   * Recomputes the given scopes one at a time, and compares them with the tables. It writes
+   * Recomputes the given scopes one at a time, and returns how the stored facts differ. It writes
    * nothing, and may be called from any thread.
    *
    * @param scopes a subset of {@link #smallScopes}
@@ -157,8 +157,9 @@ public final class FactStore {
   }
 
   /**
-   * Polls for inserts, updates the affected small scopes, and publishes the watermarks. Each round
-   * computes one batch per organisation, and rounds are repeated until no small batch is left.
+   * Polls for inserts, updates the affected {@link #smallScopes small scopes}, and records the
+   * progress in {@code fact_progress}. It repeats this, with one batch of scopes per organisation,
+   * until no small scope is ready.
    *
    * @return whether objects were inserted since the last call
    */
@@ -184,8 +185,9 @@ public final class FactStore {
   }
 
   /**
-   * Updates one large scope, or retries some failed scopes, in each organisation. Scopes that are
-   * still throttled after their last update are skipped.
+   * Computes one batch per organisation of the work that {@link #update} leaves out: a large scope,
+   * a retry of failed scopes, or a daily check. A scope that was just updated here is skipped for a
+   * quarter of the time that its update took.
    */
   public void updateLarge() {
     for (OrganisationPlanner organisation : organisations.values()) {
@@ -199,8 +201,8 @@ public final class FactStore {
   }
 
   /**
-   * Returns, for each organisation, the last scope in which the daily check found and corrected
-   * stale facts. Thread-safe.
+   * Returns, for each organisation, the last scope whose incrementally updated facts turned out to
+   * be wrong when they were recomputed from scratch. Thread-safe.
    */
   public List<Scope> staleScopes() {
     return organisations.values().stream()
@@ -209,7 +211,9 @@ public final class FactStore {
         .toList();
   }
 
-  /** Updates all changed scopes without throttling, and returns the error of each failed scope. */
+  /**
+   * Updates all changed scopes, small and large, and returns the error of each scope that failed.
+   */
   Map<Scope, String> catchUp() {
     poll();
     for (OrganisationPlanner organisation : organisations.values()) {
@@ -313,8 +317,9 @@ public final class FactStore {
   }
 
   /**
-   * Writes the watermarks to {@code fact_progress}, if there was work or the idle interval has
-   * passed. The row with an empty organisation has the minimum over all organisations.
+   * Writes to {@code fact_progress} up to which time each organisation's facts are current. An
+   * extra row with an empty {@code org} has the earliest of these times. If no batch was computed,
+   * it writes only every 10 seconds.
    */
   private void publish() {
     Instant polledAt = position.time();
@@ -331,8 +336,9 @@ public final class FactStore {
   }
 
   /**
-   * Deletes watermarks that lie in the future. Such a row comes from a wrong clock, and would
-   * replace all correct rows because a merge keeps the latest time.
+   * Deletes the rows of {@code fact_progress} whose time lies in the future. Such a row comes from
+   * a wrong clock, and would replace the correct rows, because ClickHouse keeps the latest time
+   * when it merges parts.
    */
   private void removeFutureProgress() {
     String isFuture = "current_at > now64(3)";

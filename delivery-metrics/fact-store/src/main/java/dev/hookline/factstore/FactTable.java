@@ -60,7 +60,8 @@ record FactTable(
   }
 
   /**
-   * Returns the RowBinary content of a tombstone, in which all columns but {@code org} are empty.
+   * Returns the fact columns of a tombstone row in RowBinary. They are null, zero or empty, except
+   * {@code org}.
    */
   byte[] tombstone(String org) {
     ByteArrayOutputStream out = new ByteArrayOutputStream();

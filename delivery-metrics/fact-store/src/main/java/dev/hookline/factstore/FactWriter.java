@@ -61,7 +61,8 @@ final class FactWriter implements Consumer<StoredRows.Write> {
   }
 
   /**
-   * Inserts the remaining rows, and then the final mark of each scope whose rows or mark changed.
+   * Inserts the buffered fact rows, and then records in {@code fact_scopes} the final state of each
+   * scope whose rows or state changed.
    */
   void finish(Map<Scope, Mark> results) {
     flush();

@@ -43,7 +43,7 @@ record InputTable<T extends ModelObject>(
   static final String ISSUES = "issues";
 
   /**
-   * The tables that a delivery scope reads for its repositories, apart from deploying workflows.
+   * The tables that a delivery scope reads for its repositories, apart from workflow runs and jobs.
    */
   static final List<InputTable<?>> DELIVERY =
       List.of(

@@ -67,8 +67,8 @@ final class InsertFinder {
       GROUP BY org, source, repo_id""";
 
   /**
-   * Finds the deployment reports without a repository whose commit has just been inserted, because
-   * the commit may tell to which repository they belong.
+   * Finds the deployment reports that name no repository, but a commit that has just been inserted.
+   * The commit may reveal the report's repository.
    */
   private static final String REPORTS_OF_COMMITS =
       """
@@ -98,7 +98,10 @@ final class InsertFinder {
     this.clickHouse = clickHouse;
   }
 
-  /** Returns the current position. It costs one query of ClickHouse's metadata. */
+  /**
+   * Returns a snapshot of the inserts that are visible now, read with one query on {@code
+   * system.parts} and {@code system.mutations}.
+   */
   InsertPosition position() {
     return clickHouse.one(Sql.of(POSITION).bind("tables", TABLES), InsertPosition.class);
   }
@@ -141,8 +144,9 @@ final class InsertFinder {
   }
 
   /**
-   * Returns the scopes whose facts may be wrong although they have no new objects. This happens if
-   * another writer wrote to the scope, perhaps late or incompletely, or if an issue has moved out.
+   * Returns the scopes whose facts may be wrong although they have no new objects. These are scopes
+   * that an issue has moved out of, and scopes with new fact rows whose writer id is not {@code
+   * writer}, because such rows may be outdated or incomplete.
    */
   List<Scope> staleScopes(InsertPosition from, InsertPosition to, long writer) {
     List<Sql> queries = new ArrayList<>();

@@ -44,8 +44,9 @@ record InsertPosition(Instant time, String server, long serverStart, Map<String,
    * The parts and mutations of one table.
    *
    * @param parts the active parts, sorted by block number
-   * @param mutations a hash of the table's mutations, except those by which an erasure sweeps rows
-   * @param sweeps the first block that each finished erasure sweep has changed, by mutation id. The
+   * @param mutations a hash of the table's mutations, except the <em>sweeps</em>, which erase
+   *     personal data from rows
+   * @param sweeps the first block number that each finished sweep has changed, by mutation id. The
    *     rows from that block on count as new.
    */
   record Table(List<Part> parts, long mutations, Map<String, Long> sweeps) {
@@ -58,8 +59,8 @@ record InsertPosition(Instant time, String server, long serverStart, Map<String,
     }
 
     /**
-     * Returns the lowest block that was inserted or swept by an erasure since the earlier state, or
-     * {@link #NO_BLOCK} if there is none.
+     * Returns the lowest block number that was inserted, or changed by an erasure, since {@code
+     * earlier}. Returns {@link #NO_BLOCK} if there is none.
      */
     long firstNewBlock(Table earlier) {
       for (Part part : parts) {
@@ -93,8 +94,9 @@ record InsertPosition(Instant time, String server, long serverStart, Map<String,
   }
 
   /**
-   * Returns whether this position follows the earlier one without losing rows. Returns false after
-   * a mutation, a truncation, a restart of the server or a failover.
+   * Returns whether the tables have only gained rows since {@code earlier}, so that it is enough to
+   * read the new rows. Returns false after a truncation, a server restart, a failover, or a
+   * mutation other than an erasure's sweep.
    */
   boolean continues(InsertPosition earlier) {
     return server.equals(earlier.server)

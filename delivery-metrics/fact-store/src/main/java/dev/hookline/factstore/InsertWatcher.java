@@ -13,7 +13,6 @@ public final class InsertWatcher {
   private final String table;
   private InsertPosition position = InsertPosition.START;
 
-  /** Creates a watcher without sending a query. */
   public InsertWatcher(ClickHouseClient clickHouse, String table) {
     this.clickHouse = clickHouse;
     this.table = table;

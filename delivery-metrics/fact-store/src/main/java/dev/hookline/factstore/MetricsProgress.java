@@ -16,11 +16,11 @@ import java.util.OptionalLong;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Reports the {@link FactProgress} to the pipeline's status and alert rules. */
+/** Makes the {@link FactProgress} available to {@code hookline status} and to the alert rules. */
 public final class MetricsProgress implements ApplicationProgress {
 
   /**
-   * The tolerated age of the facts while the worker does not respond, as it may only be restarting.
+   * How far the facts may lag without a warning while the worker is down. It allows for a restart.
    */
   private static final Duration MAX_UNATTENDED_AGE = Duration.ofSeconds(20);
 

@@ -21,9 +21,8 @@ import java.util.stream.Collectors;
 final class ObjectReader {
 
   /**
-   * The estimated heap of one object, without its strings but including what the delivery rules
-   * derive from it. The figure is from a class histogram of the monorepo in {@code bench
-   * analytics}.
+   * The estimated heap size of one object, without its strings but with what the delivery rules
+   * derive from it. It was measured with a class histogram in {@code hookline bench analytics}.
    */
   private static final int OBJECT_BYTES = 500;
 
@@ -66,7 +65,9 @@ final class ObjectReader {
     return read(type, condition).stream().collect(Collectors.groupingBy(RepositoryKey::of));
   }
 
-  /** Returns the first column of a query. The query may use <code>{org:String}</code>. */
+  /**
+   * Runs a query and returns its first column. The parameter {@code org} is bound automatically.
+   */
   List<String> strings(Sql query) {
     return clickHouse.strings(query.bind("org", org));
   }

@@ -121,9 +121,9 @@ final class ObjectSelector {
   }
 
   /**
-   * Returns the ids of the deployments that the catalog's corrections name, so that the router can
-   * find their scopes. A deployment correction that names its service is left out, because the
-   * service already determines the scope.
+   * Returns the ids of the deployments that the catalog's corrections refer to, so that {@link
+   * ScopeRouter} can find their scopes. A correction of a deployment is left out if it also names
+   * the service, which already determines the scope.
    */
   private static List<String> correctedIds(Catalog catalog) {
     return catalog.corrections().stream()
@@ -136,8 +136,9 @@ final class ObjectSelector {
   }
 
   /**
-   * Returns the ids that a deployment name may stand for. The name may start with a source and end
-   * with the attempt of a workflow run, so {@code github:7/2} also gives {@code 7/2} and {@code 7}.
+   * Returns the ids that a deployment's name in the catalog may stand for. The name may start with
+   * a source and end with the attempt of a workflow run, so {@code github:7/2} gives itself, {@code
+   * 7/2} and {@code 7}.
    */
   private static Stream<String> idsIn(String name) {
     String id = name.substring(name.indexOf(':') + 1);

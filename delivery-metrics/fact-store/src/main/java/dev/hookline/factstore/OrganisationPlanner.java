@@ -40,7 +40,7 @@ final class OrganisationPlanner {
 
   final Backlog backlog;
 
-  /** The last scope whose facts the daily check had to correct. */
+  /** The last scope whose incrementally updated facts were wrong when recomputed from scratch. */
   volatile @Nullable Scope lastStaleScope;
 
   /** The status categories of each issue scope, as found by its last full computation. */
@@ -71,7 +71,7 @@ final class OrganisationPlanner {
    */
   private final Map<Scope, Long> sizes = new ConcurrentHashMap<>();
 
-  /** The organisation-wide objects that have been passed to the router. */
+  /** The organisation-wide objects, such as accounts, that {@link ScopeRouter} has been given. */
   private ObjectCache shared = new ObjectCache();
 
   private volatile Context context;
@@ -82,7 +82,7 @@ final class OrganisationPlanner {
   private boolean hasNewCatalog;
   private Instant plannedUntil;
 
-  /** Creates the planner of an organisation that has no inserts before {@code since}. */
+  /** Creates a planner whose {@link #currentAt} starts at {@code since}. */
   OrganisationPlanner(
       ClickHouseClient clickHouse,
       String org,
@@ -100,7 +100,8 @@ final class OrganisationPlanner {
   }
 
   /**
-   * Forgets all inserts, because rows may have vanished. The caller must then add all rows again.
+   * Forgets the inserts added so far, for use when rows may have been deleted from the tables. The
+   * caller must then add all existing rows again.
    */
   void reset() {
     comparesAll = true;
@@ -110,8 +111,8 @@ final class OrganisationPlanner {
   }
 
   /**
-   * Resets the watermark to the epoch. It stays there until all scopes have been compared after the
-   * next {@link #reset}.
+   * Sets {@link #currentAt} back to the epoch, because ClickHouse's clock was set back. The caller
+   * must then {@link #reset} the planner.
    */
   void forgetProgress() {
     plannedUntil = Instant.EPOCH;
@@ -244,7 +245,8 @@ final class OrganisationPlanner {
   }
 
   /**
-   * Returns whether the switch from the previous context may change the facts of an existing scope.
+   * Returns whether a scope must be recomputed now that the catalog and the router of {@code
+   * previous} have been replaced.
    */
   private boolean dependsOnChange(Scope scope, Context previous) {
     if (previous.error() != null || context.error() != null) {
@@ -268,8 +270,9 @@ final class OrganisationPlanner {
   }
 
   /**
-   * Adds tasks for all scopes of a repository that was renamed, archived or unarchived. The name is
-   * stored in each fact and determines which workflows deploy, and archiving ends all open waits.
+   * Adds tasks for a repository's scopes if it was renamed, archived or unarchived. Its name is
+   * stored in the facts and selects the catalog's deployment rules, and archiving it ends open
+   * waits, such as for a review.
    */
   private void addTasksIfChanged(RepositoryKey key, RepositoryState previous, List<Task> tasks) {
     if (!RepositoryState.of(key, context.router()).equals(previous)) {
@@ -302,8 +305,8 @@ final class OrganisationPlanner {
   }
 
   /**
-   * Recalculates the size of each delivery scope that has a task. Returns the scopes between which
-   * a repository has moved, and adds tasks for them.
+   * Recalculates the size of each delivery scope that has a task. If a repository has moved from
+   * one scope to another, it adds tasks for both scopes and returns them.
    */
   private Set<Scope> updateDeliveryScopes(List<Task> tasks) {
     Set<Scope> regrouped = new HashSet<>();

@@ -12,12 +12,12 @@ import java.util.Set;
 
 /**
  * Builds the SQL that selects deployment reports, leaving out those that Flux repeats within a day.
- * The delivery rules would drop these repeats too, but one Kustomization sends up to half a million
- * a year.
+ * The delivery rules would drop these repeats too, but one Flux Kustomization sends up to half a
+ * million a year.
  *
- * <p>A late report can turn the next report from a repeat into a rollback. All reports with the
- * same {@link FluxReportIds day and target} therefore have the same id in {@link ChangedIds}, and
- * are read again together.
+ * <p>A late report can change whether the next one is a repeat: if B arrives between two reports of
+ * A, the second A is a rollback. Reports with the same {@link FluxReportIds day and target}
+ * therefore share one id in {@link ChangedIds}, and are read again together.
  */
 final class ReportSelection {
   /** The SQL equivalent of {@link #changedId}. */
@@ -35,8 +35,8 @@ final class ReportSelection {
           WHERE state != previous_state))""";
 
   /**
-   * The commit hash column of each table that shows which commits a repository contains. The first
-   * 7 digits of these columns are indexed.
+   * Maps each table that shows which commits a repository contains to its commit hash column. The
+   * first 7 characters of these columns are indexed.
    */
   static final Map<String, String> HASH_COLUMNS =
       Map.of("commits", "sha", "pushes", "after_sha", "pull_requests", "merge_commit_sha");
@@ -57,8 +57,9 @@ final class ReportSelection {
   private ReportSelection() {}
 
   /**
-   * Wraps a query of reports so that an empty {@code repository} is replaced by the repositories
-   * that contain the report's commit, each prefixed with {@link ServiceDirectory#HOLDER}.
+   * Wraps a query of deployment reports to fill in {@code repository} where it is empty. The new
+   * value lists the repositories that contain the report's commit, each prefixed with {@link
+   * ServiceDirectory#HOLDER}.
    */
   static Sql withHolders(Sql reports) {
     List<Sql> holders = new ArrayList<>();
@@ -74,8 +75,9 @@ final class ReportSelection {
   }
 
   /**
-   * Returns the SQL condition for the changed reports, without Flux's repeats. It also sets a lower
-   * bound on {@code id}, because the primary index cannot use {@link #CHANGED_ID}.
+   * Returns the SQL condition that selects the changed deployment reports, except those that Flux
+   * has only repeated. It also sets a lower bound on {@code id}, because the primary index cannot
+   * use {@link #CHANGED_ID}.
    */
   static Sql condition(ChangedIds changed) {
     InputTable<?> table = InputTable.of(DeploymentReport.class);

@@ -15,7 +15,10 @@ public final class SampledFactCheck implements AuditCheck {
 
   private final FactStore store;
 
-  /** Creates the check. It needs the worker's own store, so that both share one heap budget. */
+  /**
+   * Creates the check. Pass the store that the worker updates, so that checks and updates share one
+   * heap budget.
+   */
   public SampledFactCheck(FactStore store) {
     this.store = store;
   }

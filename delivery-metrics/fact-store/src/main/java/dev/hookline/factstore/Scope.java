@@ -32,7 +32,7 @@ public record Scope(String org, String name) {
     return kind().equals(kind);
   }
 
-  /** Returns the name without its kind. */
+  /** Returns the scope's name without the {@link #kind} prefix. */
   String key() {
     return name.substring(name.indexOf('/') + 1);
   }

@@ -55,8 +55,8 @@ final class ScopeCache {
   }
 
   /**
-   * Tracks the estimated heap of one computation. {@link #accept} adds bytes, and throws {@link
-   * TooLargeException} if they exceed the limit.
+   * Tracks the estimated heap usage of one computation. {@link #accept} adds bytes, and throws
+   * {@link TooLargeException} if the total exceeds the computation's share of the heap budget.
    */
   final class Reservation implements LongConsumer, AutoCloseable {
     private long limit;
@@ -76,8 +76,8 @@ final class ScopeCache {
     }
 
     /**
-     * Adds the bytes of an entry that was taken out of the cache. The limit of this reservation
-     * grows by the same amount, up to the whole budget.
+     * Adds the size of a cache entry that the computation has taken out of the cache. The
+     * reservation's limit grows by the same amount, up to the whole heap budget.
      */
     void takeOver(long cachedBytes) {
       limit = Math.min(maxBytes, limit + cachedBytes);

@@ -8,8 +8,8 @@ interface ScopeComputation {
   ScopeComputation NONE = facts -> {};
 
   /**
-   * Adds the facts to the sink. An incremental computation also retracts the facts of earlier runs
-   * that may be outdated.
+   * Adds the facts to the sink. An incremental computation also retracts facts that it added in
+   * earlier calls and that may now be outdated.
    */
   void compute(FactSink facts);
 }

@@ -12,12 +12,12 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The stored state of the scopes of one update. It must be read before their objects are.
+ * The stored state of the scopes in one update. Read it before reading the scopes' objects.
  *
  * @param byScope the mark of each scope, which is its row in {@code fact_scopes}
  * @param version the version for the update's rows: the current time in microseconds, raised above
  *     all stored versions if necessary
- * @param tablesWithRows the tables that have rows of these scopes
+ * @param tablesWithRows the tables that contain rows of these scopes
  */
 record ScopeMarks(Map<Scope, Mark> byScope, long version, Set<String> tablesWithRows) {
 
@@ -28,8 +28,9 @@ record ScopeMarks(Map<Scope, Mark> byScope, long version, Set<String> tablesWith
       Stream.concat(Stream.of(TABLE), FactTable.ALL.stream().map(FactTable::name)).toList();
 
   /**
-   * The state of a scope in {@code fact_scopes}: writing, written or failed.
+   * A scope's row in {@code fact_scopes}.
    *
+   * @param state {@code writing}, {@code written} or {@code failed}
    * @param checksum the checksum of the scope's fact rows, which {@link FactReadGuard} verifies
    */
   record Mark(String state, String error, long checksum) {

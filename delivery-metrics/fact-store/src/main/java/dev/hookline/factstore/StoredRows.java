@@ -35,7 +35,10 @@ final class StoredRows implements FactSink {
    */
   private static final int MAX_SLOTS = 1 << 20;
 
-  /** The hashes and the version of one stored row. {@link #run} retracts its fact. */
+  /**
+   * The hashes and the version of one stored row. {@link #run} retracts the row's fact, so that the
+   * row is deleted unless the computation produces it again.
+   */
   private final class Row implements Runnable {
     final FactTable table;
     final long keyHash;
@@ -113,7 +116,6 @@ final class StoredRows implements FactSink {
     return byScope;
   }
 
-  /** Returns the query for a table's stored rows. */
   private static Sql select(FactTable table, Sql scopes, Sql part) {
     // For a part of a scope, the subquery on row_id lets FINAL skip the scope's other rows.
     String select =
@@ -150,7 +152,9 @@ final class StoredRows implements FactSink {
     return checksum;
   }
 
-  /** Returns the estimated heap of the rows, plus what the computation has reserved. */
+  /**
+   * Returns the estimated heap size of the row hashes, plus the bytes added with {@link #reserve}.
+   */
   long bytes() {
     return rowBytes + ruleBytes;
   }
@@ -162,8 +166,8 @@ final class StoredRows implements FactSink {
   }
 
   /**
-   * Runs the computation, and sends {@code newWrites} the inserts and tombstones that make the
-   * tables equal to its result. If the computation throws, only {@link #checksum} remains valid.
+   * Runs the computation, and passes to {@code newWrites} the inserts and tombstones that make the
+   * fact tables match its result. After an exception, only {@link #checksum} may still be used.
    */
   void compare(
       ScopeComputation computation,
@@ -215,7 +219,8 @@ final class StoredRows implements FactSink {
 
   /**
    * Returns the row in which to store a fact. Several facts may have the same key and arrive in any
-   * order, so it prefers a free row with equal content, then any free row, and otherwise adds one.
+   * order. Among the rows with that key that no fact has taken yet, it therefore prefers one with
+   * equal content. If all are taken, it adds a row.
    */
   private Row rowFor(FactTable table, long keyHash, long hash) {
     Row free = null;

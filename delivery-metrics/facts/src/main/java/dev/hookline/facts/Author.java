@@ -14,9 +14,8 @@ import org.jspecify.annotations.Nullable;
  * The author of a change, and the team that the change counts for.
  *
  * @param login the newest login; null if it is unknown
- * @param kind human, bot or agent
- * @param teams the {@link People#teams team} when the pull request was opened, or the commit was
- *     pushed
+ * @param kind {@code human}, {@code bot} or {@code agent}
+ * @param teams the one {@link People#teams team} that the change counts for, or none
  */
 record Author(@Nullable String login, String kind, List<String> teams) {
 
@@ -47,7 +46,7 @@ record Author(@Nullable String login, String kind, List<String> teams) {
   }
 
   /**
-   * Returns the person who asked a coding agent for a pull request, which is its first human
+   * Returns the person who asked a coding agent for a pull request, taken to be the first human
    * assignee. Copilot assigns its pull requests to itself and to that person. Requested reviewers
    * are not used, because they may just be code owners.
    */
@@ -59,8 +58,8 @@ record Author(@Nullable String login, String kind, List<String> teams) {
   }
 
   /**
-   * Returns the author columns of a row. For a human author, they include the AI assistant that a
-   * commit or the pull request mentions.
+   * Returns the author columns of a fact row. For a human author, the columns include the AI
+   * assistant that a commit message or the pull request names.
    */
   Authorship columns(@Nullable PullRequest request, List<Commit> commits) {
     String assistant = kind.equals("human") ? assistantOf(request, commits) : "";

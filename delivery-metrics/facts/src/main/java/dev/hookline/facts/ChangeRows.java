@@ -44,7 +44,7 @@ final class ChangeRows {
     this.reviews = reviews;
   }
 
-  /** Returns the rows of a change, and of its pull request. */
+  /** Returns the fact rows of a change, including the row of its pull request if it has one. */
   List<Fact> of(Change change) {
     List<Fact> rows = new ArrayList<>();
     PullRequestHistory request = change.request();
@@ -74,9 +74,8 @@ final class ChangeRows {
   }
 
   /**
-   * Adds the row of a change. If the change belongs to several services and one of them has
-   * deployed it, also adds a {@link SharedChangeFact} for each other service, with that service's
-   * own deployment and lead time.
+   * Adds the row of a change. Once one of the change's services has deployed it, each of its other
+   * services also gets a {@link SharedChangeFact} with that service's own deployment and lead time.
    */
   private void add(
       Consumer<Fact> rows,

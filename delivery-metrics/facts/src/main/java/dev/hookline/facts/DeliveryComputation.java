@@ -27,9 +27,9 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Computes the facts of one scope by applying the delivery rules, and updates them incrementally
- * when the scope's objects change. After each update, the rows equal those of a computation from
- * scratch.
+ * Computes the facts of one scope (a group of related repositories) by applying the delivery rules,
+ * and updates them incrementally when the scope's objects change. After each update, the rows equal
+ * those of a computation from scratch.
  *
  * <p>Not thread-safe. An instance must be discarded after it has thrown an exception.
  */
@@ -42,8 +42,8 @@ public final class DeliveryComputation {
   private final List<Runnable> retractions = new ArrayList<>();
 
   /**
-   * Computes all rows and adds them to the sink. The result does not depend on the order of the
-   * objects.
+   * Computes all fact rows of the scope and adds them to {@code sink}. The result does not depend
+   * on the order of the objects.
    *
    * @param own the newest state of each object of the scope's repositories. Objects that no rule
    *     needs are ignored.
@@ -67,13 +67,13 @@ public final class DeliveryComputation {
   }
 
   /**
-   * Updates the rows after objects of the scope have changed, by retracting and adding again each
-   * row that may be affected.
+   * Updates the fact rows after objects of the scope have changed. Each row that may be affected is
+   * retracted and added again.
    *
    * @param removed the objects that were deleted or replaced, as the same instances that were added
    * @return false, leaving the rows unchanged, if the scope must be computed from scratch. This
-   *     happens when the catalog changes, a clone is imported, or the scope's repositories or their
-   *     names change.
+   *     happens, for example, when the catalog changes, a git clone is imported, or a repository is
+   *     added or renamed.
    */
   public boolean update(
       People people, ScopeObjects scope, List<ModelObject> removed, List<ModelObject> added) {
@@ -129,8 +129,8 @@ public final class DeliveryComputation {
 
   /**
    * Returns one row that maps a service to its repository, and one for each of its Jira projects. A
-   * service without any activity gets no rows, because it may belong to another scope and appear
-   * here only because a correction moved one of its incidents.
+   * service without deployments, changes, pull requests and pushes gets no rows. Such a service may
+   * belong to another scope, and be here only because a correction moved one of its incidents.
    */
   private Stream<ServiceFact> serviceRows(Service service, ServiceDirectory directory) {
     History history = service.changes().history();

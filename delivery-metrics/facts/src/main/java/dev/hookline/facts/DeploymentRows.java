@@ -35,7 +35,8 @@ final class DeploymentRows {
    * @param first the first successful deployment of the rollout; null if the deployment is not part
    *     of a rollout
    * @param changes the changes that the rollout shipped
-   * @param correction the reason of the correction that applies to it, or null
+   * @param correction the reason given by the catalog correction that applies to the deployment, or
+   *     null
    */
   private record RowInput(
       String service,
@@ -54,8 +55,8 @@ final class DeploymentRows {
   }
 
   /**
-   * The published rows for either the successful production deployments of a service or all its
-   * other deployments. Updates mostly change the end of the list.
+   * One list of published deployment rows. Each service has two: one for its successful production
+   * deployments, and one for the rest. Updates mostly change the end of a list.
    */
   private final class Series {
     final Input<RowInput> known = new Input<>(repository.flow());

@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Holds the current {@link People} and {@link ServiceDirectory} of an organisation. An update may
- * replace both, so rules that live across updates keep a reference to this holder instead.
+ * replace both, so code that outlives an update must keep a reference to this holder rather than to
+ * them.
  */
 public final class OrganisationDirectory {
   private People people;
@@ -25,7 +26,10 @@ public final class OrganisationDirectory {
     this.directory = directory;
   }
 
-  /** Switches to newer versions, and returns the names whose lookup results have changed. */
+  /**
+   * Replaces both directories, and returns the names (such as logins and repository names) that now
+   * resolve differently.
+   */
   public Lookups update(People newPeople, ServiceDirectory newDirectory) {
     List<NameIndex<?>> earlier = indexes();
     people = newPeople;
@@ -33,7 +37,10 @@ public final class OrganisationDirectory {
     return Lookups.changedBetween(earlier, indexes());
   }
 
-  /** Returns the working hours that apply to a pull request by these teams. */
+  /**
+   * Returns the working hours of the first of these teams that has its own, or else those of the
+   * organisation.
+   */
   WorkingHours hoursOf(List<String> teams) {
     return directory.catalog().workingHours().hoursOf(teams);
   }

@@ -83,8 +83,8 @@ final class RepositoryFacts {
   }
 
   /**
-   * Evaluates the outcome of each rollout, publishes the rows that may have changed, and finishes
-   * the dataflow's update.
+   * Determines which rollouts failed, and publishes the fact rows that may have changed. This ends
+   * the repository's incremental update.
    */
   void publish(IncidentAttributor blame, CorrectionLookup corrections, boolean hasManifests) {
     List<ServiceChangeStatus> shipments = new ArrayList<>();

@@ -57,7 +57,10 @@ final class ReviewRows {
         request, times.ready(), byNumber.get(request.latest().number()), names.people());
   }
 
-  /** Returns the row of a review; empty for a plain comment or a review that does not count. */
+  /**
+   * Returns the row of a review. The list is empty for a plain comment, and for a review that
+   * {@link ReviewTimes#counts} rejects, such as one by a bot.
+   */
   List<Fact> of(Review review) {
     People people = names.people();
     if (!review.kind().equals("review") || !ReviewTimes.counts(review, people)) {

@@ -32,16 +32,15 @@ import java.util.stream.Stream;
 
 /**
  * The input of the delivery rules for one scope: its repositories with their objects, and the
- * incidents and API reports that were routed to it.
+ * incidents, alerts and reported deployments that were routed to the scope.
  */
 public final class ScopeObjects {
   private final SortedMap<String, RepositoryObjects> repositories = new TreeMap<>();
   private final RepositoryObjects withoutRepository = new RepositoryObjects("", 0);
 
   /**
-   * For each known repository key, the key that it counts under (which differs for a clone), its
-   * name, its default branch and whether it is archived. Any change rules out an incremental
-   * update.
+   * Maps each repository key to the properties that must not change in an incremental update: name,
+   * default branch, archived flag and, for an imported clone, the key of the original repository.
    */
   private final Map<String, List<?>> layout = new HashMap<>();
 
@@ -55,8 +54,8 @@ public final class ScopeObjects {
    *
    * @param corrections the corrections from the catalog that apply
    * @param keys the scope's repositories
-   * @param routed the scope's incidents (after {@code MergedIncidents.resolve}), alerts, API
-   *     reports, and issues with their transitions
+   * @param routed the scope's incidents (after {@code MergedIncidents.resolve}), alerts, deployment
+   *     and incident reports, and issues with their transitions
    */
   public ScopeObjects(
       List<Correction> corrections,
@@ -86,7 +85,6 @@ public final class ScopeObjects {
     }
   }
 
-  /** Adds an object of a repository. */
   void add(ModelObject object) {
     byKey.computeIfAbsent(RepositoryKey.of(object), this::repository).add(object);
   }
@@ -96,9 +94,9 @@ public final class ScopeObjects {
   }
 
   /**
-   * Returns whether an incremental update is possible. The newer scope must have the same catalog,
-   * corrections and repositories, and the changed objects must belong to those repositories and not
-   * come from an imported clone.
+   * Returns whether this scope can be updated incrementally to {@code newer}. Both must have the
+   * same catalog, corrections and repositories. Each of the changed {@code objects} must belong to
+   * one of those repositories, and must not come from an imported clone.
    */
   boolean canUpdateTo(ScopeObjects newer, List<ModelObject> objects) {
     return directory.catalog().equals(newer.directory.catalog())
@@ -152,7 +150,10 @@ public final class ScopeObjects {
     return withoutRepository.all(DeploymentReport.class).toList();
   }
 
-  /** Returns the incidents of all sources, oldest first. */
+  /**
+   * Returns the scope's incidents from issues, on-call tools, alerts and the reporting API, oldest
+   * first.
+   */
   List<IncidentCandidate> incidentCandidates(IncidentAttributor blame) {
     List<IncidentCandidate> candidates = new ArrayList<>(incidents);
     AlertIncident.group(

@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  * @param pending the changes that were merged into a branch that the service deploys, but are not
  *     deployed yet
  * @param live the changes that are running in production, except those whose revert is running too
- * @param certain the changes that the current deployments contain according to certain (not
- *     guessed) edges of the commit graph
+ * @param certain the changes that the current deployments are known, and not just guessed, to
+ *     contain
  * @param failed the changes whose first deployment failed
  */
 record ServiceChangeStatus(
@@ -31,7 +31,10 @@ record ServiceChangeStatus(
     BitSet certain,
     BitSet failed) {
 
-  /** Computes the current status of a service. The reverts must be sorted oldest first. */
+  /**
+   * Computes which changes a service has deployed, is running, or has yet to deploy. The reverts
+   * must be sorted oldest first.
+   */
   static ServiceChangeStatus of(
       RolloutHistory rollouts, OutcomeEvaluator outcomes, List<Revert> reverts) {
     Service service = rollouts.service();
@@ -58,7 +61,7 @@ record ServiceChangeStatus(
     return new ServiceChangeStatus(rollouts, service, linked, pending, live, certain, failed);
   }
 
-  /** Returns the first deployment of a change, or null. */
+  /** Returns this service's first deployment of a change; null if there is none. */
   @Nullable DeploymentLink linkOf(Change change) {
     return linked.get(change.index()) ? rollouts.links().get(change) : null;
   }

@@ -23,15 +23,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Looks up which services a change belongs to, when they deployed it, and where it is live. There
- * is one instance per repository. Lookups are recorded in the dataflow, so the calling rule is
- * rerun when an update changes the result.
+ * is one instance per repository. Lookups are recorded in the repository's {@code Dataflow}, which
+ * reruns the caller when an update changes the result.
  */
 final class ServiceLinks {
 
   /**
    * The first production deployment of a change, and whether the change counts for the lead time.
    *
-   * @param whyNot why the lead time leaves the change out; null if it counts the change
+   * @param whyNot why the change does not count for the lead time; null if it counts
    */
   record Shipment(FirstDeployment deployment, @Nullable String whyNot) {}
 
@@ -53,8 +53,8 @@ final class ServiceLinks {
   }
 
   /**
-   * Stores the new status of each service, and invalidates the lookups whose results have changed.
-   * The reverts must be sorted oldest first.
+   * Stores which changes each service has now deployed, and invalidates earlier lookups whose
+   * results have changed. The reverts must be sorted oldest first.
    */
   void update(
       List<ServiceChangeStatus> newServices, List<Revert> reverts, boolean hasManifestsNow) {
@@ -102,7 +102,8 @@ final class ServiceLinks {
   }
 
   /**
-   * Returns whether a change is live, not yet deployed, or reverted.
+   * Returns which services run a change or have yet to deploy it, and whether the change failed or
+   * was reverted.
    *
    * @param keyOf returns the {@code change_key} of a change; applied to the reverting change
    */
@@ -156,7 +157,10 @@ final class ServiceLinks {
     return servicesWhere(service -> service.covers(change));
   }
 
-  /** Returns the sorted names of the services that unmerged commits would belong to. */
+  /**
+   * Returns the sorted names of the services that these commits would belong to once they are
+   * merged.
+   */
   List<String> servicesOf(List<Commit> commits) {
     List<String> paths =
         commits.stream().flatMap(commit -> commit.paths().stream()).distinct().toList();

@@ -29,8 +29,8 @@ final class ChangePoint {
   private static final int MIN_FAILURES = 5;
 
   /**
-   * The test stops early once this many permutations have scored at least as high as the real
-   * order.
+   * The test stops early once this many permutations of the weeks have scored at least as high as
+   * the real order, because the p-value is then known precisely enough.
    */
   private static final int MAX_EXCEEDANCES = 100;
 
@@ -81,8 +81,8 @@ final class ChangePoint {
   }
 
   /**
-   * A split after {@code position} weeks. The position is 0 if no split has enough items on both
-   * sides.
+   * A split of the series after {@code position} weeks with data. A position of 0 means that no
+   * split leaves enough values on both sides.
    */
   private record Split(int position, double score) {}
 

@@ -24,8 +24,8 @@ final class CoincidenceFinder {
   private static final double MAIN_SHARE = 0.4;
 
   /**
-   * The share of the reviews up to which a person counts as having stopped reviewing. It is not 0,
-   * because a last review may arrive after the week of the shift.
+   * A person with at most this share of the reviews counts as having stopped reviewing. It is not
+   * 0, because a last review may arrive after the week of the shift.
    */
   private static final double STOPPED_SHARE = 0.05;
 
@@ -39,7 +39,7 @@ final class CoincidenceFinder {
 
   private CoincidenceFinder() {}
 
-  /** Returns one sentence, or empty if nothing coincides. */
+  /** Returns a sentence on what else shifted at about the same time, or empty if nothing did. */
   static Optional<String> describe(SubjectHistory history, Shift shift) {
     List<String> phrases = reviewers(history.series(Measure.REVIEWER), shift);
     for (Map.Entry<Measure, String> candidate : CANDIDATES) {

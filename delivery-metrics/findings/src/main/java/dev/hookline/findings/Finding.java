@@ -11,7 +11,8 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A shift, a stall, or a flaky or starved job. The {@code v_findings} view documents the fields.
+ * A shift in a metric, a service that has stopped deploying, or a CI job that is flaky or waits
+ * long for a runner. The {@code v_findings} view documents the fields.
  */
 record Finding(
     String kind,
@@ -24,7 +25,8 @@ record Finding(
     Chart chart) {
 
   /**
-   * Sorts changes for the worse first, then findings about services, and then by ascending p-value.
+   * Sorts deteriorations before improvements, then findings about a service before others, and then
+   * by ascending p-value.
    */
   static final Comparator<Finding> BY_IMPORTANCE =
       Comparator.comparing((Finding finding) -> !finding.isWorse())

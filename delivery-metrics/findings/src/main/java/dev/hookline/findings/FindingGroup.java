@@ -19,8 +19,8 @@ record FindingGroup(Finding main, List<Finding> effects) {
   private static final int MAX_DAYS_TO_SERVICE = 28;
 
   /**
-   * The metric whose shift explains a change in each stage of the lead time. The wait for a
-   * deployment is not tested itself, but it grows when deployments get rarer.
+   * Maps a stage of the lead time to the metric that shifts with it. The {@code deploy} stage maps
+   * to the deployment frequency, because changes wait longer when deployments get rarer.
    */
   private static final Map<String, String> METRIC_OF_STAGE =
       Map.of("pickup", TestedMetric.FIRST_REVIEW.metric, "deploy", TestedMetric.DEPLOYMENTS.metric);
@@ -40,8 +40,9 @@ record FindingGroup(Finding main, List<Finding> effects) {
   }
 
   /**
-   * Follows the causes of a finding to the main finding of its group. The recursion ends because
-   * each step leads either to a service, or to the lead time or stall of the same subject.
+   * Follows the causes of a finding, and returns the one that has no cause itself. There are no
+   * cycles, because a cause is either about one of the subject's services, or is the subject's own
+   * lead time shift or stall.
    */
   private static Finding mainOf(Finding finding, List<Finding> all) {
     Optional<Finding> whole = all.stream().filter(other -> includes(other, finding)).findFirst();
@@ -64,8 +65,9 @@ record FindingGroup(Finding main, List<Finding> effects) {
   }
 
   /**
-   * Returns whether {@code part} is a shift of the same subject that {@code whole} already covers.
-   * A stall covers a drop in deployments, and a lead time shift covers a shift of its main stage.
+   * Returns whether the shift {@code part} is already implied by {@code whole}, a finding about the
+   * same subject. A stall implies fewer deployments, and a lead time shift implies a shift of the
+   * stage that changed most.
    */
   private static boolean includes(Finding whole, Finding part) {
     if (!part.kind().equals("shift")
@@ -89,8 +91,8 @@ record FindingGroup(Finding main, List<Finding> effects) {
   }
 
   /**
-   * Returns the lines shown below the main finding, such as "Also slower: team web". A shift of the
-   * finding's own lead time stage gets no line, because its detail text already names the stage.
+   * Returns a line for each effect, such as "Also slower: team web". If the main finding is a lead
+   * time shift, the shift of its stage gets no line, because the finding's text already names it.
    */
   List<String> effectLines() {
     return effects.stream()

@@ -68,7 +68,9 @@ final class FindingReader {
         .toList();
   }
 
-  /** Returns the stalls, those with the most waiting changes first. */
+  /**
+   * Returns the services that have stopped deploying, those with the most undeployed changes first.
+   */
   List<Finding> stalls() {
     List<Finding> findings = new ArrayList<>();
     clickhouse.forEachRow(
@@ -85,7 +87,7 @@ final class FindingReader {
     return findings;
   }
 
-  /** Returns the flaky and the starved jobs, the most costly first. */
+  /** Returns up to ten flaky CI jobs and ten that wait long for a runner, the most costly first. */
   List<Finding> jobs() {
     List<Finding> findings = new ArrayList<>();
     clickhouse.forEachRow(

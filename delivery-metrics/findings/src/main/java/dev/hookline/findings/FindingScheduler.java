@@ -13,17 +13,18 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Recomputes an organisation's findings once an hour, and also whenever its past events change, as
- * after an import or a recovery. Events of the last hour do not count as past events, so live
- * traffic causes no extra computation.
+ * Recomputes an organisation's findings once an hour, and also when its number of <em>past
+ * events</em> changes, as after an import or a recovery. Past events are those before the previous
+ * clock hour, so live traffic does not trigger a computation at every poll.
  *
- * <p>A half-imported history can look like a shift, so a computation waits until the number of past
- * events has stopped changing and the facts include them. Not thread-safe.
+ * <p>A half-imported history can look like a shift, so a computation waits up to ten minutes for
+ * that number to stop changing, and then until the facts include these events. Not thread-safe.
  */
 public final class FindingScheduler {
 
   /**
-   * How often to call {@link #updateDue}. The number of past events must be stable for this long.
+   * How often to call {@link #updateDue}. Findings are computed once an import has added no events
+   * between two calls.
    */
   public static final Duration POLL_INTERVAL = Duration.ofSeconds(10);
 
@@ -31,8 +32,8 @@ public final class FindingScheduler {
   private static final Duration MAX_DELAY = Duration.ofMinutes(10);
 
   /**
-   * The refill interval of each organisation's token bucket. A computation takes one token, which
-   * limits the cost of a steady trickle of late events.
+   * The refill interval of the token bucket that limits how often an organisation's findings are
+   * computed. Without it, a steady trickle of late events would cause constant recomputation.
    */
   private static final Duration TIME_PER_TOKEN = Duration.ofMinutes(2);
 
@@ -72,14 +73,13 @@ public final class FindingScheduler {
   private final Map<String, Instant> tokensFullAt = new HashMap<>();
   private Instant polledAt = Instant.EPOCH;
 
-  /** Creates a scheduler, which needs no state from an earlier process. */
   public FindingScheduler(ClickHouseClient writer) {
     this.writer = writer;
   }
 
   /**
-   * Returns the organisations whose findings are due, each with its number of past events. It needs
-   * only the read-only analyst user.
+   * Returns the organisations whose findings need to be recomputed, each with its number of events
+   * before the previous clock hour. It needs only the read-only analyst user.
    *
    * @param now the current time on ClickHouse's clock
    */
@@ -95,8 +95,8 @@ public final class FindingScheduler {
   }
 
   /**
-   * Like {@link #updateDue()}, but takes the current time and the watermarks from the given
-   * reading.
+   * Like {@link #updateDue()}, but takes the current time and the progress of the facts from the
+   * given reading.
    */
   public void updateDue(FactProgress.Reading facts) {
     Instant now = facts.now();
@@ -132,8 +132,9 @@ public final class FindingScheduler {
   }
 
   /**
-   * Returns the organisation's pending computation. Its wait restarts if the number of past events
-   * has changed, unless it has already waited for {@link #MAX_DELAY}.
+   * Records that an organisation's findings are due, and returns the pending computation. If the
+   * number of past events has changed, the wait for the facts starts again, unless the findings
+   * have been due for {@link #MAX_DELAY}.
    */
   private Pending track(String org, long pastEvents, Instant now) {
     return pending.merge(

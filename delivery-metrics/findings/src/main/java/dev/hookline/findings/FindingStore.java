@@ -79,7 +79,10 @@ public final class FindingStore {
     Replicas.deleteByHash(clickhouse, "findings", "", isFuture, "");
   }
 
-  /** Adds each main finding to the row, followed by its effects. The three arrays are parallel. */
+  /**
+   * Fills the row's three parallel arrays {@code findings}, {@code main_positions} and {@code
+   * effect_lines}. Each main finding is followed by its effects.
+   */
   private static void putFindings(ObjectNode row, List<FindingGroup> groups) {
     ArrayNode findings = row.putArray("findings");
     ArrayNode mainPositions = row.putArray("main_positions");

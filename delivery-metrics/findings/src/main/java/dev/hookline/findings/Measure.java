@@ -3,7 +3,9 @@ package dev.hookline.findings;
 import dev.hookline.clients.Numbers;
 import java.util.Arrays;
 
-/** The quantity that a {@link Series} measures. series.sql refers to most constants by name. */
+/**
+ * The quantity that a {@link Series} measures. {@code series.sql} refers to most constants by name.
+ */
 enum Measure {
   LEAD_TIME(Unit.SECONDS),
   CODING(Unit.SECONDS),
@@ -12,23 +14,23 @@ enum Measure {
   DEPLOY(Unit.SECONDS),
   /** The wait for the first review, in working time. */
   FIRST_REVIEW(Unit.SECONDS),
-  /** One item per deployment, which is 1 if the deployment failed and 0 otherwise. */
+  /** One value per deployment: 1 if it failed, and 0 otherwise. */
   FAILED(Unit.SHARE),
-  /** One item per week, which is the number of deployments in that week. */
+  /** The number of deployments in each week. */
   DEPLOYMENTS(Unit.COUNT),
-  /** One item per week, which is the number of changes merged in that week. */
+  /** The number of changes merged in each week. */
   MERGES(Unit.COUNT),
-  /** One item per reviewer of a pull request, which is a numeric id of the person. */
+  /** One value per reviewer of a pull request: a numeric id of the reviewer. */
   REVIEWER(Unit.SHARE),
-  /** One item per deployment and per merged change, which is a numeric id of its service. */
+  /** One value per deployment and per merged change: a numeric id of its service. */
   SERVICE(Unit.SHARE),
   /** The changed lines of a merged pull request. */
   SIZE(Unit.LINES),
-  /** One item per week, which is the median duration of that week's CI runs. */
+  /** The median duration of the CI runs in each week. */
   RUN_TIME(Unit.SECONDS),
   QUEUE_TIME(Unit.SECONDS);
 
-  /** Says how items are summarized and shown. */
+  /** The unit of a measure, which determines how its values are summarized and formatted. */
   enum Unit {
     SECONDS,
     LINES,
@@ -42,7 +44,10 @@ enum Measure {
     this.unit = unit;
   }
 
-  /** Returns the mean of shares and counts, and otherwise the median. NaN without items. */
+  /**
+   * Returns the mean for a share or a count, and the median for other units. Returns NaN if there
+   * are no values.
+   */
   double summarize(double[] items) {
     if (items.length == 0 || unit == Unit.SHARE || unit == Unit.COUNT) {
       return Arrays.stream(items).average().orElse(Double.NaN);

@@ -18,12 +18,12 @@ record Series(Measure measure, List<double[]> weeks) {
 
   static final int WEEKS = 26;
 
-  /** Returns a series without items, whose weeks can be set. */
+  /** Returns a series in which all weeks are empty. Its list of weeks is mutable. */
   static Series empty(Measure measure) {
     return new Series(measure, new ArrayList<>(Collections.nCopies(WEEKS, new double[0])));
   }
 
-  /** Returns the items of the weeks from {@code from} (inclusive) to {@code to} (exclusive). */
+  /** Returns all values of the weeks from {@code from} (inclusive) to {@code to} (exclusive). */
   double[] items(int from, int to) {
     return weeks.subList(from, to).stream().flatMapToDouble(Arrays::stream).toArray();
   }
@@ -32,12 +32,15 @@ record Series(Measure measure, List<double[]> weeks) {
     return items(0, WEEKS);
   }
 
-  /** Returns the median or mean of {@link #items(int, int)}, or NaN if there are no items. */
+  /**
+   * Returns the {@link Measure#summarize median or mean} of the given weeks, or NaN if they are
+   * empty.
+   */
   double value(int from, int to) {
     return measure.summarize(items(from, to));
   }
 
-  /** Returns the indexes of the weeks that have items, in ascending order. */
+  /** Returns the indexes of the weeks that are not empty, in ascending order. */
   int[] activeWeeks() {
     return IntStream.range(0, WEEKS).filter(week -> weeks.get(week).length > 0).toArray();
   }
@@ -48,8 +51,8 @@ record Series(Measure measure, List<double[]> weeks) {
   }
 
   /**
-   * Returns a series whose only item per week is the number of items in this series. Weeks that
-   * {@code isKnown} rejects stay empty.
+   * Returns a series with one value per week: the number of values that this series has in that
+   * week. Weeks that {@code isKnown} rejects are empty.
    */
   Series count(IntPredicate isKnown) {
     return new Series(

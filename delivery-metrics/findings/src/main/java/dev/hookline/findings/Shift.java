@@ -13,8 +13,8 @@ record Shift(Series series, int week, double pValue, double previous, double cur
   private static final double MIN_RATIO = 1.5;
 
   /**
-   * The difference that a shift of a duration must exceed. A wait that doubles from one minute to
-   * two is not worth reporting.
+   * A duration must change by more than this for a shift to be reported. A wait that doubles from
+   * one minute to two does not matter.
    */
   private static final double MIN_SECONDS = 300;
 
@@ -22,13 +22,17 @@ record Shift(Series series, int week, double pValue, double previous, double cur
     return current > previous;
   }
 
-  /** Returns whether the difference is large enough to matter. */
+  /**
+   * Returns whether the value changed by a factor of at least 1.5 and, if it is a duration, by more
+   * than five minutes.
+   */
   boolean isLarge() {
     return isFarFromPrevious(current);
   }
 
   /**
-   * Returns whether a value differs enough from {@code previous}, in the direction of this shift.
+   * Returns whether a change from {@code previous} to the given value would be {@link #isLarge
+   * large}, and in the same direction as this shift.
    */
   boolean isFarFromPrevious(double value) {
     double high = hasGrown() ? value : previous;
@@ -37,7 +41,7 @@ record Shift(Series series, int week, double pValue, double previous, double cur
     return high >= MIN_RATIO * low && high - low > minDifference;
   }
 
-  /** Returns both values, such as {@code 6 d instead of 1 d}. */
+  /** Formats the current and the previous value, as in {@code 6 d instead of 1 d}. */
   String comparison() {
     return series.measure().format(current) + " instead of " + series.measure().format(previous);
   }

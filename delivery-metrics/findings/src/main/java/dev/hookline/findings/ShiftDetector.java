@@ -21,8 +21,8 @@ final class ShiftDetector {
   private static final int PERMUTATIONS_PER_SERIES = 100;
 
   /**
-   * A p-value below this limit is imprecise, because it rests on fewer than ten permutations of the
-   * first pass.
+   * A p-value below this is imprecise, because it means that fewer than ten of the {@link
+   * #MIN_PERMUTATIONS} permutations scored as high as the real order.
    */
   private static final double IMPRECISE_P_VALUE = 10.0 / MIN_PERMUTATIONS;
 
@@ -59,9 +59,9 @@ final class ShiftDetector {
   }
 
   /**
-   * Tests the series with imprecise p-values again, with more permutations. Among many series, a
-   * single shift needs a very small p-value to be significant. The limit rises with the number of
-   * shifts, so the extra permutations are divided among them.
+   * Retests the series whose p-value is very small, with more permutations to make it more precise.
+   * This is needed because one shift among many series is significant only at a tiny p-value. When
+   * several series have shifted, a larger p-value suffices, so they share the extra permutations.
    */
   private static <K> void refineSmallPValues(Map<K, Shift> tested) {
     int imprecise = (int) tested.values().stream().filter(ShiftDetector::isImprecise).count();

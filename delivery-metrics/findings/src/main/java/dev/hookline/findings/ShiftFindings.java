@@ -10,7 +10,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/** Tests four metrics of each subject for shifts, and turns the significant ones into findings. */
+/**
+ * Tests four metrics of each service, each team and the organisation for shifts, and turns the
+ * significant shifts into findings.
+ */
 final class ShiftFindings {
 
   /**
@@ -133,8 +136,9 @@ final class ShiftFindings {
   }
 
   /**
-   * Returns a caveat if the last weeks have no data, or are back near the old value. The test finds
-   * only one change point per series, so it would not notice either case.
+   * Returns a sentence for the finding if the most recent weeks have no data, or if their value is
+   * back near the one before the shift. {@link ChangePoint} finds only one shift per series, so it
+   * would not notice either case.
    */
   private Optional<String> describeReturn(Shift shift) {
     Measure measure = shift.series().measure();

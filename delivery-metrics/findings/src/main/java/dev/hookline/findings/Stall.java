@@ -23,17 +23,18 @@ record Stall(Subject service, long[] deployments, long waiting, long oldestMerge
   private static final int MIN_RATIO_TO_MEDIAN = 3;
 
   /**
-   * Minimum ratio of the current gap to the longest earlier gap. A gap that is only a little longer
-   * usually ends within days.
+   * Minimum ratio of the time since the last deployment to the longest earlier gap between
+   * deployments. A pause that is only a little longer than earlier ones usually ends within days.
    */
   private static final double MIN_RATIO_TO_LONGEST = 1.5;
 
   /**
-   * Minimum time span of the deployments, so that a burst around a launch is not taken as the norm.
+   * Minimum time from a service's first to its last deployment, so that a burst around a launch is
+   * not taken as its usual frequency.
    */
   private static final long MIN_HISTORY_SECONDS = Duration.ofDays(14).toSeconds();
 
-  /** Minimum gap of a stall, so that a service's first long weekend is not reported. */
+  /** Minimum time without a deployment, so that a service's first long weekend is not reported. */
   private static final long MIN_GAP_SECONDS = Duration.ofDays(4).toSeconds();
 
   /**

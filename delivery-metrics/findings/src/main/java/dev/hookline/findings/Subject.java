@@ -5,9 +5,9 @@ import java.util.List;
 /**
  * The service, team, repository or organisation that a finding is about.
  *
- * @param kind organisation, service, team or repository
- * @param services the values of the service filter under which the subject's findings are shown
- * @param teams the values of the team filter under which they are shown
+ * @param kind {@code organisation}, {@code service}, {@code team} or {@code repository}
+ * @param services the subject's findings are shown when a user filters by one of these services
+ * @param teams the subject's findings are shown when a user filters by one of these teams
  */
 record Subject(String kind, String name, List<String> services, List<String> teams, long repoId) {
 

@@ -8,20 +8,23 @@ import java.util.stream.Stream;
 /**
  * The weekly series of a service, a team or the organisation.
  *
- * @param measured the series as series.sql returns them, in which the counting measures still have
- *     one item per change or deployment
+ * @param measured the series as {@code series.sql} returns them. Deployments and merges are not
+ *     counted per week yet, but have one value each.
  * @param silentWeeks the weeks in which the organisation has no event about code or deployments,
  *     and that no imported clone covers
  */
 record SubjectHistory(Subject subject, Map<Measure, Series> measured, Set<Integer> silentWeeks) {
 
   /**
-   * Maximum share of the work that may come from services active on only one side of a split. A
-   * larger share can move a median or a count far enough to look like a shift.
+   * Maximum share of the merges and deployments that may come from services that are active only
+   * before, or only after, a shift. A larger share could itself be the cause of the shift.
    */
   private static final double MAX_SHARE_OF_OTHER_SERVICES = 0.2;
 
-  /** The number of weeks by which a split may miss the week in which a service starts or ends. */
+  /**
+   * A service that starts or ends within this many weeks of a shift is treated as doing so at the
+   * shift.
+   */
   private static final int MARGIN_WEEKS = 2;
 
   Series series(Measure measure) {
@@ -33,9 +36,9 @@ record SubjectHistory(Subject subject, Map<Measure, Series> measured, Set<Intege
   }
 
   /**
-   * Returns the number of items per week. Only weeks with complete data get a count: those after
-   * the first item and before the last merge or deployment, except silent weeks. Otherwise a new
-   * webhook, a broken webhook or an old clone would look like a shift.
+   * Returns the weekly number of deployments or merges. Weeks whose data may be incomplete stay
+   * empty: the first and the last active week, those outside them, and the {@code silentWeeks}.
+   * Otherwise a new or broken webhook, or an old clone, would look like a shift.
    */
   private Series count(Measure measure) {
     int first = Arrays.stream(items(measure).activeWeeks()).min().orElse(Series.WEEKS);

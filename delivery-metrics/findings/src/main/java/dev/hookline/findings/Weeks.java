@@ -43,8 +43,8 @@ record Weeks(String org, Instant now, ZoneId zone) {
   }
 
   /**
-   * Loads a query from this package's resources, and binds its parameters {@code org}, {@code tz},
-   * {@code now}, and {@code from}, which is the start of the given week.
+   * Loads a query from this package's resources, and binds {@code org}, {@code tz}, {@code now} and
+   * {@code from}. The last is the start of the week {@code fromWeek}.
    */
   Sql query(String file, int fromWeek) {
     return Sql.of(new SqlFiles(Weeks.class, "dev/hookline/findings").read(file))

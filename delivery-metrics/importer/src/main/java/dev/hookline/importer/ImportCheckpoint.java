@@ -10,7 +10,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The outcome of a connection's last scheduled import. If there is none, an import is due at once.
+ * The outcome of a connection's last scheduled import. A connection without a checkpoint is
+ * imported at once.
  *
  * @param startedAt when the import started, by the local clock
  * @param until events before this time were imported

@@ -20,8 +20,8 @@ import java.util.Map;
 
 /**
  * A file that records which steps of an import have finished, and what they skipped. It only saves
- * API requests, so it is safe to lose. It is ignored if the catalog has changed, or if ClickHouse
- * has fewer events than when it was written.
+ * API requests, so it is safe to lose. It is ignored if the catalog's deployments, production
+ * environments, incidents or services have changed, or if ClickHouse has lost events since.
  */
 final class ImportJournal {
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -47,10 +47,10 @@ final class ImportJournal {
   }
 
   /**
-   * Returns the entries as mutable collections, which are empty if the file is missing, corrupt or
+   * Reads the journal into mutable collections. They are empty if the file is missing, corrupt or
    * outdated.
    *
-   * @param storedKeys the number of event keys that ClickHouse has now
+   * @param storedKeys the number of event keys that ClickHouse contains now
    */
   Entries read(long storedKeys) throws IOException {
     Entries entries = new Entries(new HashMap<>(), new ArrayList<>());

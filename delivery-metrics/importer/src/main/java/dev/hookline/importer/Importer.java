@@ -18,9 +18,9 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Runs the steps of an import, and sends the events that are not in ClickHouse to the gateway. The
- * caller must first wait until the job has written all accepted events, or those would look
- * missing.
+ * Runs the steps of an import, and sends the gateway those events that are not in ClickHouse yet.
+ * The caller must first wait until the Flink job has written all accepted events, because events
+ * that are still in Kafka would look missing.
  */
 public final class Importer {
 
@@ -40,7 +40,7 @@ public final class Importer {
   private final Consumer<String> progress;
 
   /**
-   * Stores the arguments without contacting any server.
+   * Creates an importer for one organisation.
    *
    * @param org the organisation in Hookline
    * @param clickHouse reads the stored events
@@ -86,7 +86,7 @@ public final class Importer {
   }
 
   /**
-   * Sends the missing events.
+   * Runs the plan's steps, and sends the gateway the events that are not stored yet.
    *
    * @throws HooklineException if the provider or the gateway stays down
    */
@@ -142,8 +142,8 @@ public final class Importer {
   }
 
   /**
-   * Throws if the provider is down, which ends the import. If it is up, the failure is specific to
-   * one step, and only that step is skipped.
+   * Pings the provider after a step has failed, and throws if it is down, which ends the import.
+   * Otherwise the caller skips only that step.
    */
   private static void requireProviderUp(ImportPlan plan) {
     try {
@@ -153,7 +153,10 @@ public final class Importer {
     }
   }
 
-  /** Makes the next run read everything again. An interrupted full import is still resumed. */
+  /**
+   * Makes the next run read the whole history instead of only the changes. If no import has
+   * finished since the last call, the next run still resumes the interrupted one.
+   */
   public void forgetLastImport() throws IOException {
     if (Files.exists(lastImportFile())) {
       Files.deleteIfExists(journalFile);

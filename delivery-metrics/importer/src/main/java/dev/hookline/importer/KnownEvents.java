@@ -30,8 +30,9 @@ final class KnownEvents {
 
   /**
    * Selects the rejected events that can still be replayed, which the import must not send again.
-   * That includes dropped rejects until their payload expires. Rejects with the two excluded
-   * reasons already have a row in {@code normalized_events}.
+   * Even a reject that a user has dropped can be replayed until its payload expires. {@code
+   * identity_conflict} and {@code window_expired} are left out, because these events already have a
+   * row in {@code normalized_events}.
    */
   private static final String REPLAYABLE_REJECTS =
       """
@@ -48,7 +49,7 @@ final class KnownEvents {
 
   private long stored;
 
-  /** Reads the keys of all stored events and replayable rejects. */
+  /** Reads the keys of all stored events, and of the rejected events that can still be replayed. */
   static KnownEvents all(ClickHouseClient clickHouse, String org, EventKeyReader keys) {
     Map<String, String> parameters =
         Map.of("org", org, "source", keys.source(), "imported", EventKey.PREFIX);
@@ -74,7 +75,10 @@ final class KnownEvents {
     }
   }
 
-  /** Records the key of an imported event, and returns whether the event is missing. */
+  /**
+   * Records the key of an event that the import has read. Returns true if the event must be sent,
+   * because it is neither stored nor was added before.
+   */
   boolean add(EventKey key) {
     return matcher.add(key);
   }

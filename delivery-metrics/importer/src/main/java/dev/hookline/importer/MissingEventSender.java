@@ -10,7 +10,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Filters the events read from an API, and sends those that are not stored yet. */
+/**
+ * Receives the events that an import reads from a provider's API, and sends the gateway those that
+ * are not stored yet.
+ */
 public final class MissingEventSender {
   private final String org;
   private final EventKeyReader keys;
@@ -21,7 +24,7 @@ public final class MissingEventSender {
   private StepRun step = new StepRun(Catalog.DEFAULT, Instant.EPOCH, line -> {});
 
   /**
-   * Creates a filter that has sent nothing yet.
+   * Creates the sender for one import.
    *
    * @param until events from this time on are left out
    * @param gateway sends a delivery, and blocks until the gateway has accepted it
@@ -39,7 +42,10 @@ public final class MissingEventSender {
     this.gateway = gateway;
   }
 
-  /** Sends an event if it is missing. The payload is not kept. */
+  /**
+   * Sends an event to the gateway, unless it is already stored or {@code at} is not before {@link
+   * #until}. The caller may modify the payload afterwards.
+   */
   public void emit(String eventType, Instant at, JsonNode payload) {
     if (!at.isBefore(until)) {
       return;
@@ -56,22 +62,21 @@ public final class MissingEventSender {
     step = nextStep;
   }
 
-  /** Returns the step that is running. */
   public StepRun step() {
     return step;
   }
 
   /**
-   * Returns whether the event was stored before the import began. Use it only for an event that
-   * cannot occur twice.
+   * Returns whether an event with exactly the same key was stored before the import began. Use it
+   * only for a kind of event that cannot occur twice, such as the push of a certain commit.
    */
   public boolean isStored(String eventType, JsonNode payload) {
     return known.isStored(keyOf(eventType, payload.toString()));
   }
 
   /**
-   * Returns whether an earlier import sent the event. If so, that import also sent all events that
-   * it emitted before this one.
+   * Returns whether an earlier import sent this event, as opposed to a webhook. Imports emit events
+   * in a fixed order, so the caller can then skip the events that precede it.
    */
   public boolean wasImported(String eventType, JsonNode payload) {
     return known.wasImported(keyOf(eventType, payload.toString()));
@@ -91,7 +96,7 @@ public final class MissingEventSender {
     return until;
   }
 
-  /** Returns the number of events that were missing. */
+  /** Returns the number of events that were missing and have been sent. */
   public long sent() {
     return sent;
   }

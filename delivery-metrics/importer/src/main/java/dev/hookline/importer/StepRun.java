@@ -24,23 +24,24 @@ public final class StepRun {
     this.skipped = skipped;
   }
 
-  /** Returns the organisation's catalog. */
   public Catalog catalog() {
     return catalog;
   }
 
   /**
-   * Returns the time up to which earlier imports have read changes; the epoch for the first import.
+   * Returns the time from which this step must read changes, which is shortly before the end of the
+   * previous import. It is the epoch for the first import.
    */
   public Instant changedSince() {
     return changedSince;
   }
 
   /**
-   * Imports one object. If that fails, the object is reported as skipped and the step continues.
+   * Runs the import of one object. If it throws an {@link ApiException}, the object is reported as
+   * skipped and the step continues.
    *
    * @param object describes the object, such as {@code issue 12}
-   * @throws ApiException after several transient failures in a row, which suggest that the provider
+   * @throws ApiException at the third transient failure in a row, which suggests that the provider
    *     is down
    */
   public void attempt(String object, Runnable work) {
@@ -56,18 +57,22 @@ public final class StepRun {
     }
   }
 
-  /** Reports an object that cannot be read as skipped. */
+  /** Reports that an object was skipped because it cannot be read. */
   public void skip(String object, String reason) {
     skipped.accept(object + ": " + reason);
   }
 
-  /** Makes the next import read the same period again, because a failure may be transient. */
+  /**
+   * Marks the step as incomplete after a failure that may be transient, so that the next import
+   * reads the same period again.
+   */
   public void readAgain() {
     complete = false;
   }
 
   /**
-   * Returns whether the step had no transient failure, so that the next import can start after it.
+   * Returns whether the step had no transient failure, so that the next import need not read its
+   * period again.
    */
   public boolean isComplete() {
     return complete;

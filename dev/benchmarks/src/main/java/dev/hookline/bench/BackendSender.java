@@ -38,7 +38,8 @@ final class BackendSender {
   }
 
   /**
-   * Posts a body, and retries once a second until the gateway accepts it, for up to ten attempts.
+   * Posts a body to the gateway. Makes up to ten attempts, one second apart, and throws if none is
+   * accepted.
    */
   void send(byte[] body) {
     for (int attempt = 1; post(body) != HttpURLConnection.HTTP_OK; attempt++) {

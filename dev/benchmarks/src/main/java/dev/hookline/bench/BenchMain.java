@@ -27,7 +27,6 @@ public final class BenchMain {
 
   private BenchMain() {}
 
-  /** Runs the command and exits. */
   public static void main(String[] arguments) {
     CommandLine commandLine = new CommandLine(new BenchMain());
     ServiceLoader.load(Benchmark.class).forEach(commandLine::addSubcommand);

@@ -71,19 +71,20 @@ public abstract class Benchmark implements Callable<Integer> {
     return report.met() ? ExitCode.OK : ExitCode.CHECK_FAILED;
   }
 
-  /** Logs the current step. */
   protected final void progress(String step) {
     spec.commandLine().getErr().println("bench: " + step);
   }
 
-  /** Fails if an option's value is below the minimum. */
   protected static void requireAtLeast(String option, long value, long min) {
     if (value < min) {
       throw HooklineException.error(option + " must be at least " + min + "; got " + value);
     }
   }
 
-  /** Starts the whole product, as {@code hookline up} does. */
+  /**
+   * Starts the whole product, as {@code hookline up} does. {@code sync} sets whether Kafka and
+   * ClickHouse sync their writes to disk.
+   */
   protected static Supervisor startStack(DataDirectory directory, boolean sync) {
     return startStack(directory, ROOT.resolve("conf/demo.yaml"), sync);
   }

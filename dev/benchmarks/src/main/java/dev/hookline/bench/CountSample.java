@@ -17,8 +17,8 @@ public record CountSample(long count, long nanos) {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
   /**
-   * Waits for the first sample that satisfies a condition. A count grows in bursts, so the
-   * condition is tested only at the start and whenever the count has grown.
+   * Polls the counter until a sample satisfies the condition, and returns that sample. The
+   * condition is tested on the first sample, and then only when the count has grown.
    */
   public static CountSample await(LongSupplier counter, Predicate<CountSample> condition) {
     CountSample sample = take(counter);
@@ -43,7 +43,6 @@ public record CountSample(long count, long nanos) {
     }
   }
 
-  /** Returns the seconds since an earlier sample. */
   public double secondsSince(CountSample earlier) {
     return (nanos - earlier.nanos) / 1e9;
   }

@@ -57,8 +57,8 @@ public final class DeliveryFactory {
   }
 
   /**
-   * Returns a factory for all examples, in which the smaller ones are repeated until the average
-   * size has dropped to the given one.
+   * Returns a factory that uses all examples, and repeats the smaller ones until the average body
+   * size has dropped to {@code bytes}.
    */
   public static DeliveryFactory averaging(int bytes) {
     List<Body> bodies = new ArrayList<>(examples());
@@ -93,12 +93,14 @@ public final class DeliveryFactory {
     return bodies;
   }
 
-  /** Returns the average size of the bodies in bytes. */
   public double averageBytes() {
     return bodies.stream().mapToInt(body -> body.bytes.length).average().orElseThrow();
   }
 
-  /** Returns a record as the gateway writes it. The number selects its body. */
+  /**
+   * Returns a Kafka record as the gateway would write it. {@code number} selects the example
+   * payload.
+   */
   public ProducerRecord<byte[], byte[]> record(int number) {
     Body body = bodies.get(number % bodies.size());
     // UUID.randomUUID would add the cost of a secure generator to the baseline.

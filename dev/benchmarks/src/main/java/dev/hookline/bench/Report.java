@@ -36,7 +36,6 @@ public final class Report {
     return List.copyOf(figures);
   }
 
-  /** Returns whether all goals are met. */
   @JsonProperty
   public boolean met() {
     return figures.stream().allMatch(figure -> figure.goal() == null || figure.met());

@@ -7,7 +7,8 @@ package dev.hookline.testreport;
  * @param className the qualified name of the top-level class, or the name of the test engine
  * @param name the display names below that class; empty for the class itself
  * @param isTest false for a container, such as a class
- * @param text the failure, the reason for a skip, or the headline that a passed test has published
+ * @param text the failure, the reason for a skip, or a one-line result that a passed test has
+ *     published for the summary
  */
 record Result(
     String id,

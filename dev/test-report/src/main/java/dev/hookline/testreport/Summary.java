@@ -15,7 +15,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Prints the summary at the end of {@code ./hookline test}: the headlines that tests have
+ * Prints the summary at the end of {@code ./hookline test}: the one-line results that tests have
  * published, skipped and flaky tests, the slowest classes, failures and totals.
  */
 public final class Summary {

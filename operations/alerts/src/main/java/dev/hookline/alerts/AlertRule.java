@@ -19,8 +19,8 @@ import java.util.regex.Pattern;
  */
 public final class AlertRule {
   /**
-   * The largest allowed value of {@code expire}. The outbox remembers the ids of sent messages for
-   * much longer than this.
+   * The largest allowed value of a rule's {@code expire} header. It must be shorter than the time
+   * for which the outbox remembers sent messages, or a message could be sent twice.
    */
   private static final Duration MAX_EXPIRY = Duration.ofDays(7);
 
@@ -103,8 +103,8 @@ public final class AlertRule {
   }
 
   /**
-   * Returns how old a row's cause (its {@code at} column) may be to still trigger a message. This
-   * is also the message's time to live.
+   * Returns the maximum age of a result row, by its {@code at} column, at which it still triggers a
+   * message. This is also the message's time to live.
    */
   public Duration expire() {
     return Durations.parse(header.get("expire"));
@@ -120,8 +120,8 @@ public final class AlertRule {
   }
 
   /**
-   * Returns whether the rule must wait for complete data, because it alerts on the absence of an
-   * event.
+   * Returns whether the header has {@code complete: true}. Such a rule alerts on the absence of an
+   * event, so it must not run while the data is incomplete.
    */
   public boolean needsCompleteData() {
     return "true".equals(header.get("complete"));
@@ -152,7 +152,10 @@ public final class AlertRule {
     return queryLine;
   }
 
-  /** Throws a {@link RuleException} at the line of a header key, unless the condition holds. */
+  /**
+   * Throws a {@link RuleException} unless the condition holds. The error points to the line of the
+   * given header key.
+   */
   public void require(String key, boolean condition, String problem) {
     if (!condition) {
       throw errorAt(lineOf.getOrDefault(key, queryLine), "'" + key + "' " + problem);

@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A destination's settings; see docs/reference/configuration.md. A destination with neither a URL
- * nor a topic is turned off.
+ * The settings of a destination for alerts; see docs/reference/configuration.md. A destination with
+ * neither a URL nor a topic is turned off.
  *
  * @param url receives the POST requests; may hold <code>{subject}</code>
  * @param topic the Kafka topic to write to, instead of a URL
@@ -36,11 +36,11 @@ public record DestinationConfig(
     @Setting(value = "15s", min = "1s", max = "1min") Duration timeout,
     @Setting(value = "8", min = "1", max = "256") int concurrency) {
 
-  /** Which URLs are allowed. */
+  /** Which URLs a destination may send to. */
   public enum Network {
     /** Only HTTPS, to public addresses. */
     PUBLIC,
-    /** Also HTTP, and any address. */
+    /** HTTP or HTTPS, to any address. */
     PRIVATE
   }
 

@@ -140,8 +140,8 @@ record MessageFactory(AlertRule rule, DestinationConfig destination, BodyTemplat
   }
 
   /**
-   * Expands a bulleted line into one row for each list item. In the n-th row, every array that the
-   * line uses is replaced by its n-th element.
+   * Returns one copy of the result row for each item of a bulleted list, at most 20. In the n-th
+   * copy, each array column that the line refers to is replaced by its n-th element.
    */
   private static List<ObjectNode> items(String line, ObjectNode row) {
     List<String> arrays =

@@ -36,10 +36,10 @@ import java.util.stream.Stream;
 /**
  * Validates and runs the query of an alert rule, and converts its rows into messages.
  *
- * <p>A rule that forwards events returns hours of rows on every run. Each run therefore first
- * queries one checksum for each minute of the {@code at} column, and then reads only the minutes
- * that have changed. The checksums are only an optimization, because the message ids prevent
- * duplicates.
+ * <p>A rule that forwards events would return the same hours of events on every run. Each run
+ * therefore first queries one checksum for each minute of the {@code at} column, and then reads
+ * only the minutes that have changed. The checksums are only an optimization, because the message
+ * ids prevent duplicates.
  */
 public final class RuleQuery {
   /**
@@ -57,8 +57,8 @@ public final class RuleQuery {
   private static final Pattern QUOTED = Pattern.compile("[`'](\\w+)[`']");
 
   /**
-   * Wraps a rule's query to add the columns _millis, _minute and _hash. The format arguments are
-   * the time expression, the ordinal expression, the rule's SQL and a filter.
+   * Wraps a rule's query to add the columns {@code _millis}, {@code _minute} and {@code _hash}. The
+   * format arguments are the time expression, the ordinal expression, the rule's SQL and a filter.
    */
   private static final String ROWS =
       """
@@ -82,11 +82,14 @@ public final class RuleQuery {
   private final Set<String> words;
   private final Map<String, String> types = new LinkedHashMap<>();
 
-  /** The checksum (sum of hashes) of the rows already emitted, by organisation and minute. */
+  /**
+   * The sum of the hashes of the rows whose messages were already emitted, by organisation and
+   * minute.
+   */
   private final Map<String, Map<Long, Long>> checksums = new HashMap<>();
 
   /**
-   * Validates the rule.
+   * Prepares a rule's query, and validates it against ClickHouse.
    *
    * @throws RuleException if the rule is invalid
    * @throws ClickHouseException if ClickHouse does not respond
@@ -122,7 +125,7 @@ public final class RuleQuery {
   }
 
   /**
-   * Returns the organisations that have events, or a webhook that was checked for missed
+   * Returns the organisations that have events, or whose webhooks were checked for missed
    * deliveries.
    *
    * @param known the result of an earlier call. These organisations are included without reading
@@ -163,8 +166,9 @@ public final class RuleQuery {
   }
 
   /**
-   * Emits the messages for the rows whose {@code at} lies in a time range, in order for each
-   * subject. It may skip messages that it has emitted before.
+   * Runs the rule, and emits a message for each row whose {@code at} column lies in a time range.
+   * Messages with the same {@code subject} are emitted in order. Those that an earlier call emitted
+   * may be skipped.
    *
    * @param batches receives the messages; if it throws, the next call emits them again
    * @throws UpdateInProgressException if the application was updating its tables during every
@@ -235,8 +239,8 @@ public final class RuleQuery {
   }
 
   /**
-   * Like {@link #readRows}, but retries if the query may have seen a half-finished update of the
-   * application's tables.
+   * Like {@link #readRows}, but makes up to ten attempts if the query overlaps with an update of
+   * the application's tables, such as those of the delivery metrics.
    */
   private Map<Long, Long> readConsistently(Sql sql, String org, Consumer<List<Message>> batches) {
     for (int attempt = 1; ; attempt++) {
@@ -264,8 +268,9 @@ public final class RuleQuery {
   }
 
   /**
-   * Emits the messages, and returns each minute's checksum of the rows that were actually read.
-   * These can differ from the earlier checksums, because the rows may have changed in between.
+   * Runs the query and emits a message for each row. Returns the sum of the rows' hashes for each
+   * minute, which is computed again here because the rows may have changed since the checksum
+   * query.
    */
   private Map<Long, Long> readRows(Sql sql, String org, Consumer<List<Message>> batches) {
     Map<Long, Long> sums = new HashMap<>();
@@ -318,8 +323,8 @@ public final class RuleQuery {
   }
 
   /**
-   * Returns the line number in a ClickHouse error or, if there is none, the first line of the rule
-   * that contains the identifier which the error quotes.
+   * Returns the line of the rule file that a ClickHouse error refers to. If the error has no line
+   * number, the line is guessed from the identifier that the error quotes.
    */
   private int lineOfError(String reason) {
     Matcher line = LINE.matcher(reason);
@@ -343,8 +348,8 @@ public final class RuleQuery {
   }
 
   /**
-   * Returns the number of the first query line that contains the word, or else of the query's first
-   * line.
+   * Returns the number of the first line of the rule's query that contains the word. If none does,
+   * returns the line at which the query starts.
    */
   private int lineWith(String word) {
     List<String> lines = rule.sql().lines().toList();

@@ -32,8 +32,9 @@ final class ValueEscaper {
               "(?<=\\[)(?=~)"));
 
   /**
-   * Matches the position after a dot in a domain name. Slack turns bare domain names into links,
-   * which a zero-width space here prevents without changing how file names look.
+   * Matches the position after a dot in a domain name. A zero-width space inserted there stops
+   * Slack from turning the name into a link. It is invisible, so a file name that also matches
+   * looks unchanged.
    */
   private static final Pattern INSIDE_DOMAIN = Pattern.compile("(?<=[\\p{L}\\d]\\.)(?=\\p{L}{2})");
 
@@ -60,8 +61,8 @@ final class ValueEscaper {
   }
 
   /**
-   * Escapes a value for any receiver. A URL remains a link only in a column named {@code url} or
-   * {@code *_url}.
+   * Puts a value on one line, and disables its links and mentions. A URL remains a link only in a
+   * column named {@code url} or {@code *_url}.
    */
   static String forText(String column, String value) {
     String line = ControlCharacters.toOneLine(value);

@@ -9,12 +9,11 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
- * Recomputes an aggregate from the events in SQL, and compares it with the stored aggregate row by
- * row. Each such row is called a cell.
+ * Recomputes an aggregate, such as {@code v_events_by_hour}, from the events in SQL, and compares
+ * the result with the stored aggregate. A row of an aggregate is called a cell.
  *
- * <p>While deliveries arrive, a cell and its events can disagree until the window fires and the
- * sink flushes. Differing cells are therefore counted again after that delay, and only those that
- * differ with the same numbers both times are reported.
+ * <p>While deliveries arrive, a cell can differ from its events until the job has written its
+ * window. The cells are then recounted a few seconds later, to rule out such transient differences.
  */
 final class AggregateRecounter {
 
@@ -51,7 +50,7 @@ final class AggregateRecounter {
   /**
    * The result of a recount.
    *
-   * @param cells see {@link AuditReport.Aggregates}
+   * @param cells the number of aggregate rows (cells) that were examined
    * @param unverifiedCells cells that could not be recounted
    * @param differingCells cells that differ from the recount
    * @param examples a description of each differing cell, up to {@link AuditQueries#MAX_CELLS} of

@@ -29,9 +29,9 @@ import java.util.function.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
 /**
- * Compares Kafka with ClickHouse. The audit takes the topic's current offset ranges, reads their
- * records and waits until the job has processed them. Then it recounts the aggregates and compares
- * the rows with the records. Last come the users' tables and the application's {@link AuditCheck}.
+ * Compares the records in Kafka with the rows in ClickHouse. It reads the topic's current offset
+ * ranges, and waits until the job has processed them. It then recounts the aggregates, compares the
+ * rows, checks the users' tables, and runs the application's {@link AuditCheck}.
  */
 public final class Audit {
 
@@ -41,10 +41,10 @@ public final class Audit {
    */
   private static final int MAX_SEARCHED_IDENTITIES = 100_000;
 
-  /** The sum of the job's maximum windows.fireInterval (5 s) and clickhouse.flushInterval (1 s). */
+  /** The job's maximum delay in writing a window: 5 s until it fires, and 1 s until the flush. */
   static final Duration FIRING_AND_FLUSH = Duration.ofSeconds(6);
 
-  /** The progress message of the first step after the wait for the job. */
+  /** The progress message that shows that the audit has finished waiting for the job. */
   public static final String RECOUNTING = "recounting the aggregates";
 
   private record Reject(String identity, int kafkaPartition, long kafkaOffset, String reason) {}
@@ -98,7 +98,7 @@ public final class Audit {
     this.progress = progress;
   }
 
-  /** Audits only the events. It does not wait for the application, so it needs no worker. */
+  /** Audits the job's tables, but not the users' or the application's, so it needs no worker. */
   public AuditReport runOnEvents() throws InterruptedException {
     return auditEvents(new WaitBudget(timeout, sleeper)).report();
   }
@@ -276,7 +276,7 @@ public final class Audit {
     return clickHouse.one(Sql.of("SELECT now64(3)"), Instant.class);
   }
 
-  /** Returns what the audit covers. With --since, earlier audits must cover the older records. */
+  /** Returns the report's coverage. It has no {@code completeUntil} if records were skipped. */
   private AuditReport.Coverage coverage(Start start, OffsetRanges offsets) {
     boolean all = since.isEmpty() || AuditedOffsets.read(clickHouse).isContinuedBy(offsets);
     Instant until =
@@ -385,7 +385,7 @@ public final class Audit {
         .anyMatch(range -> now.ranges().get(range.getKey()).to() > range.getValue().to());
   }
 
-  /** Returns the row counts as text. Omits the windows while new events keep changing them. */
+  /** Returns the row counts as text, without the hourly windows if new events are arriving. */
   private String counts(WebhookLog log, OffsetRanges offsets, AuditQueries queries) {
     boolean live = hasGrown(log, offsets);
     Counts counts = clickHouse.one(queries.counts(), Counts.class);

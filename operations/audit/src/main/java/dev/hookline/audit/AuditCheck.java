@@ -21,7 +21,9 @@ public interface AuditCheck {
   /** Waits until the application has processed what the job wrote, and checks its tables. */
   Result run(Request request) throws InterruptedException;
 
-  /** Returns the result to report if the audit does not run this check. Both counts are 0. */
+  /**
+   * Returns the result for an audit that skips this check: nothing differing, nothing unverified.
+   */
   Result skipped();
 
   /**
@@ -30,8 +32,8 @@ public interface AuditCheck {
    * @param writtenAt the check covers the rows that were inserted before this time, on ClickHouse's
    *     clock
    * @param waits the time that the check may spend waiting
-   * @param rotation a counter that selects which sample a continuous audit checks; it increases
-   *     when an audit passes
+   * @param rotation selects the sample to check. It grows as continuous audits pass, so that
+   *     successive audits check different rows
    * @param progress receives the current step
    */
   record Request(
@@ -41,7 +43,9 @@ public interface AuditCheck {
       long rotation,
       Consumer<String> progress) {}
 
-  /** A named count. The field is its key in the report's JSON and its column in {@code audits}. */
+  /**
+   * A count and its name, which is both a key of the report's JSON and a column of {@code audits}.
+   */
   record Count(String field, long value) {}
 
   /**

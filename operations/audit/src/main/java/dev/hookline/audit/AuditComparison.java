@@ -16,9 +16,9 @@ import org.jspecify.annotations.Nullable;
  * Compares Kafka records with ClickHouse rows. Add all records first, then rejects and rows in any
  * order, then read {@link #findings}. Not thread-safe.
  *
- * <p>Memory use is bounded, because the entries are grouped in temporary files. They are first
- * grouped by offset, to compare rejects and physical rows with their records, and then by identity,
- * to count lost and duplicate events.
+ * <p>Memory use is bounded, because the entries are grouped in temporary files. A first pass groups
+ * them by Kafka offset, to compare each stored row with its record. A second pass groups them by
+ * event identity, to count lost and duplicate events.
  */
 public final class AuditComparison implements AutoCloseable {
 
@@ -81,8 +81,8 @@ public final class AuditComparison implements AutoCloseable {
     }
 
     /**
-     * Returns the number of rows at any offset, or 0 if all audited records were rejected, because
-     * rows at other offsets then do not belong to this audit.
+     * Returns the number of rows with this identity, inside and outside the audited offsets. The
+     * rows outside do not count if the identity has only rejects inside.
      */
     long allRows() {
       return rows == 0 && rejected == records ? 0 : rows + rowsOutsideRange;
@@ -94,7 +94,7 @@ public final class AuditComparison implements AutoCloseable {
     this.offsets = offsets;
   }
 
-  /** Adds a record of the topic. {@code RecordCodec} has already verified its content hash. */
+  /** Adds a Kafka record that was decoded successfully. */
   public void record(int partition, long offset, WebhookRecord record) {
     String identity = record.identity().toString();
     String payload = hashPrefix(StoredPayload.hashOf(record));
@@ -110,7 +110,7 @@ public final class AuditComparison implements AutoCloseable {
   }
 
   /**
-   * Adds a row of rejected_events, unless its record is outside the offset ranges.
+   * Adds a row of {@code rejected_events}, unless its record is outside the offset ranges.
    *
    * @param identity the identity in the row, which may be incomplete
    */
@@ -127,7 +127,7 @@ public final class AuditComparison implements AutoCloseable {
     }
   }
 
-  /** Adds a deduplicated row. It is ignored if its record is outside the offset ranges. */
+  /** Adds a row as read with {@code FINAL}, unless its offset is outside the audited ranges. */
   public void row(EventRow row) {
     if (offsets.contains(row.partition(), row.offset())) {
       rows++;
@@ -137,9 +137,9 @@ public final class AuditComparison implements AutoCloseable {
   }
 
   /**
-   * Adds a deduplicated row from outside the offset ranges. The row matters only if its identity
-   * also occurs inside the ranges. In that case, either the row is from the first delivery, whose
-   * record Kafka no longer retains, or it is a duplicate.
+   * Adds a row, as read with {@code FINAL}, whose offset is outside the audited ranges. It matters
+   * only if an audited record has the same identity: the row then shows that this event is not
+   * lost, or that it is stored twice.
    */
   public void rowOutsideRange(EventRow row) {
     if (!offsets.contains(row.partition(), row.offset())) {
@@ -147,14 +147,14 @@ public final class AuditComparison implements AutoCloseable {
     }
   }
 
-  /** Adds a row whose partition or offset does not exist in the log, even at its current end. */
+  /** Counts a row as {@code invented}, because Kafka has no such partition or offset. */
   public void rowAtUnknownOffset(EventRow row) {
     invented++;
     AuditEntry entry = new AuditEntry(Kind.ROW, row.partition(), row.offset());
     example("invented", row.identity(), entry, "the log has no such offset");
   }
 
-  /** Adds a physical row, even if deduplication hides it from queries. */
+  /** Adds a row as read without {@code FINAL}, so that unmerged duplicates are found too. */
   public void physicalRow(EventRow row) {
     if (offsets.contains(row.partition(), row.offset())) {
       addByOffset(
@@ -195,7 +195,7 @@ public final class AuditComparison implements AutoCloseable {
     return missing;
   }
 
-  /** Returns the findings. Call it after everything was added. */
+  /** Finishes the comparison, and returns its counts. Call it after everything was added. */
   public EventFindings findings() {
     compareOffsets();
     try (byIdentity) {
@@ -276,9 +276,9 @@ public final class AuditComparison implements AutoCloseable {
   }
 
   /**
-   * Returns whether a reject explains why the record at its offset has no row. It does not if the
-   * identities differ, which can happen after the topic was recreated. Nor does it for a conflict,
-   * because the first event with that identity must still have a row.
+   * Returns whether a reject explains why the Kafka record at its offset has no row. A reject of
+   * another event does not, which can happen after the topic was recreated. A conflict does not
+   * either, because the first event with that identity must still have a row.
    */
   private static boolean accountsFor(AuditEntry reject, AuditEntry record) {
     return record.kind() == Kind.RECORD

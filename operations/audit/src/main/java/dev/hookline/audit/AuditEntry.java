@@ -12,8 +12,8 @@ import java.util.List;
  * A record, reject or row in the temporary files of {@link AuditComparison}. Strings that the
  * comparison does not need are empty.
  *
- * @param detail when entries are grouped by offset, the reason of a reject or the prefix of the
- *     payload's hash; when they are grouped by identity, how a physical row differs from its record
+ * @param detail a reject's reason, or the start of a payload's hash. After the comparison by
+ *     offset, it describes how a stored row differs from its Kafka record
  */
 record AuditEntry(
     Kind kind, int partition, long offset, String identity, String contentHash, String detail)

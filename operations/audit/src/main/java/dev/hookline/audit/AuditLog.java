@@ -11,9 +11,7 @@ import java.util.Optional;
 /** Stores the result of each audit in the {@code audits} table. */
 public final class AuditLog {
 
-  /**
-   * The fields of the report's JSON that have no column, and are stored only inside {@code report}.
-   */
+  /** The keys of the report's JSON that have no column of their own in the {@code audits} table. */
   private static final List<String> NOT_COLUMNS = List.of("from_offsets", "to_offsets", "examples");
 
   private AuditLog() {}
@@ -28,8 +26,9 @@ public final class AuditLog {
   }
 
   /**
-   * Stores the result of the audit that ends a recovery. It counts as passed even if Kafka is
-   * empty, because otherwise earlier failures could not be cleared until the next event arrives.
+   * Stores the result of the audit that ends a recovery. Unlike {@link #add}, it records a success
+   * even if Kafka had no records to compare. Otherwise an earlier failed audit would still be
+   * reported until the next event arrives.
    */
   public static Optional<String> addAfterRecovery(ClickHouseClient writer, AuditReport report) {
     return add(Optional.of(writer), report, report.verdict() != AuditReport.Verdict.FAILED);

@@ -29,27 +29,30 @@ public final class AuditQueries {
   public static final int MAX_EVENT_IDS = 400;
 
   /**
-   * The maximum number of hours that are bound as a list. With more, the queries use the range from
-   * the first to the last hour instead.
+   * The maximum number of hours that a query lists with {@code IN}. If there are more, it uses
+   * {@code BETWEEN} the first and the last hour.
    */
   private static final int MAX_LISTED_HOURS = 3_000;
 
   /**
-   * The hour of an event, written exactly as in the by_hour skip index and in
-   * internal_employee_late_hours.
+   * The SQL for an event's hour. It must be spelled exactly as in the {@code by_hour} skip index
+   * and in {@code internal_employee_late_hours}.
    */
   private static final String EVENT_HOUR =
       "toDateTime64(toStartOfHour(event_time, 'UTC'), 3, 'UTC')";
 
   /**
-   * The columns of an {@link EventRow}. A row from an earlier incarnation of the topic gets the
-   * offset -1, which is outside every range.
+   * The columns of an {@link EventRow}. A row that was written before the topic was recreated gets
+   * the offset -1, which is outside every range.
    */
   private static final String EVENT_COLUMNS =
       "org, source, event_id, kafka_partition AS partition, if(%s, kafka_offset, -1) AS offset, content_hash, late, '' AS payload_hash"
           .formatted(OffsetRanges.IS_TOPIC_SQL);
 
-  /** Providers whose metrics can be recounted, each by a file in {@code /audit/recount}. */
+  /**
+   * The providers whose hourly activity can be recounted: each has a file in {@code
+   * /audit/recount}.
+   */
   private static final List<String> RECOUNTED_SOURCES =
       new SqlFiles(AuditQueries.class, "audit/recount")
           .list().stream().map(file -> file.replace(".sql", "")).toList();
@@ -69,8 +72,7 @@ public final class AuditQueries {
   /**
    * Creates the queries of a full or partial audit.
    *
-   * @param partial whether to compare only the hours that the audited events changed. The payloads
-   *     of other hours are then not read
+   * @param partial whether to recount only the hourly aggregates that the audited events changed
    */
   public AuditQueries(OffsetRanges offsets, boolean partial) {
     this.offsets = offsets;
@@ -106,8 +108,8 @@ public final class AuditQueries {
   }
 
   /**
-   * Returns a copy whose recounts read only the given hours, so that the indexes can skip the rest.
-   * This is valid only for a partial audit, whose results it does not change.
+   * Returns a copy whose recount queries read only the given hours, so that ClickHouse's indexes
+   * can skip the rest. Use it only in a partial audit, which compares no other hours anyway.
    *
    * @param hours the result of {@link #eventHours}
    */
@@ -163,8 +165,8 @@ public final class AuditQueries {
   }
 
   /**
-   * Like {@link #physicalDuplicatesOutsideRange}, but uses the primary index. It therefore finds
-   * only duplicates with the same event type and payload time.
+   * Like {@link #physicalDuplicatesOutsideRange}, but cheaper, because it uses the primary index.
+   * It finds only duplicates with the same {@code event_type} and {@code payload_time}.
    */
   public Sql copiesOutsideRange() {
     return query(
@@ -178,7 +180,7 @@ public final class AuditQueries {
    * Selects the events with these ids, in any organisation and at any offset, using a skip index.
    *
    * @param eventIds up to {@link #MAX_EVENT_IDS}
-   * @return one query, or several if the ids do not fit into one bound value
+   * @return one query, or several if the ids are too long for one query parameter
    */
   public List<Sql> rowsWithIds(List<String> eventIds) {
     Sql sql =
@@ -202,28 +204,31 @@ public final class AuditQueries {
   }
 
   /**
-   * Selects the identities that have more than one stored row. The columns are in_partition,
-   * at_offset, rows, and blocks, which is the number of inserts that the rows came in.
+   * Selects the events that are stored more than once. The columns are {@code in_partition}, {@code
+   * at_offset}, {@code rows}, and {@code blocks} (the number of inserts that wrote these rows).
    *
-   * @param limit the maximum number of identities, at least 1
+   * @param limit the maximum number of events, at least 1
    */
   public Sql physicalDuplicates(int limit) {
     return query(file("stored_copies")).bind("limit", limit);
   }
 
-  /** Selects rejected records: identity, kafka_partition, kafka_offset, reason. */
+  /** Selects the identity, partition, offset and reason of each rejected record. */
   public Sql rejectedRows() {
     return query(file("rejected_rows"));
   }
 
-  /** Selects row counts that change with every write: physical_rows, rows, rejected, windows. */
+  /**
+   * Selects counts that show whether the job is still writing: {@code physical_rows}, {@code rows},
+   * {@code rejected} and {@code windows}.
+   */
   public Sql counts() {
     return query(file("progress"));
   }
 
   /**
-   * Selects the hourly activity per person, both recounted from the payloads and as stored: org,
-   * source, person_id, hour, metric, recounted, stored, unverified.
+   * Selects the hourly activity per person and metric, both as stored and as recounted from the
+   * payloads. Each result row is called a cell.
    */
   public Sql aggregateCells() {
     String isRecounted = "true";
@@ -249,8 +254,8 @@ public final class AuditQueries {
   }
 
   /**
-   * Summarizes {@link #aggregateCells} in one row with the columns cells, unverified_cells,
-   * differing_cells and examples. The examples are up to {@link #MAX_CELLS} strings.
+   * Summarizes {@link #aggregateCells} in one row: {@code cells}, {@code unverified_cells}, {@code
+   * differing_cells}, and up to {@link #MAX_CELLS} strings in {@code examples}.
    */
   public Sql aggregateSummary() {
     String cells = aggregateCells().text();
@@ -258,8 +263,8 @@ public final class AuditQueries {
   }
 
   /**
-   * Compares v_events_by_hour with a recount of v_events, in one row like {@link
-   * #aggregateSummary}.
+   * Compares {@code v_events_by_hour} with a recount of {@code v_events}. The result has the same
+   * columns as {@link #aggregateSummary}.
    */
   public Sql viewSummary() {
     String cells = fragments.fill(file("view_cells"));

@@ -16,14 +16,14 @@ import java.util.Optional;
  * @param settled whether the job and the application had finished processing the offset ranges
  * @param since the time from which records were compared; empty for all
  * @param offsets the offsets that were compared
- * @param coverage how far this audit extends the audited time range
+ * @param coverage the time up to which this audit shows the data to be complete
  * @param findings from the comparison of Kafka's records with the stored events
  * @param aggregates from the recount of the hourly activity per person
- * @param views from the recount of v_events_by_hour, which a materialized view fills
+ * @param views from the recount of {@code v_events_by_hour}, which a materialized view fills
  * @param objects from the comparison of the object tables with the events
  * @param tables from the comparison of the users' tables with the events
  * @param application from the application's check; empty without an application
- * @param examples a few examples for each failed field
+ * @param examples a few examples for each kind of difference
  */
 public record AuditReport(
     boolean settled,
@@ -41,17 +41,20 @@ public record AuditReport(
   /**
    * The time up to which an audit shows the data to be complete.
    *
-   * @param startedAt when the audit read the topic's offsets, moved forward if necessary so that it
-   *     is later than all stored audits
-   * @param completeUntil if the audit passes, all events accepted before this time are audited. It
-   *     is the epoch if no such time is known yet, and empty if the audit skipped unaudited records
+   * @param startedAt the start time by which audits are sorted; later than that of every stored
+   *     audit
+   * @param completeUntil if the audit passes, all events accepted before this time are audited. The
+   *     epoch means that no such time is known yet. Empty if the audit started after records that
+   *     no audit has compared
    * @param continuous whether the worker ran the audit
    * @param afterGap whether Kafka had lost records that no audit had compared
    */
   public record Coverage(
       Instant startedAt, Optional<Instant> completeUntil, boolean continuous, boolean afterGap) {
 
-    /** The coverage of an audit that does not extend the audited time range. */
+    /**
+     * The coverage of an audit that makes no claim about the time up to which the data is complete.
+     */
     public static final Coverage NONE = new Coverage(Instant.EPOCH, Optional.empty(), false, false);
 
     Coverage until(Instant time) {
@@ -62,8 +65,7 @@ public record AuditReport(
   /**
    * The result of recomputing an aggregate from the events and comparing it with the stored one.
    *
-   * @param cells aggregate rows (cells) in the stored result or in the recount; for
-   *     v_events_by_hour, only those that were compared
+   * @param cells the number of aggregate rows (cells) that were examined
    * @param unverified cells that could not be recounted
    * @param differing cells that differ from the recount
    */
@@ -89,12 +91,11 @@ public record AuditReport(
   /**
    * An example of a difference.
    *
-   * @param field the JSON key of the count that includes this difference
+   * @param field the kind of difference, as a key of the report's JSON, such as {@code lost}
    * @param detail a description for the user
    */
   public record Example(String field, String detail) {}
 
-  /** Makes an immutable copy of the examples. */
   public AuditReport {
     examples = List.copyOf(examples);
   }
@@ -143,9 +144,9 @@ public record AuditReport(
   }
 
   /**
-   * Returns a copy that counts the events which vanished from ClickHouse as {@code lost}. The
-   * comparison with Kafka may have found the same events, so the result is the higher of the two
-   * counts rather than their sum.
+   * Returns a copy that reports the events which vanished from ClickHouse as {@code lost}. The new
+   * count is the maximum of the old count and these losses, not their sum, because the comparison
+   * with Kafka may have found the same events.
    */
   public AuditReport withLosses(StoredLosses losses) {
     if (losses.events() == 0) {
@@ -186,7 +187,6 @@ public record AuditReport(
         all);
   }
 
-  /** The result of the audit. */
   public enum Verdict {
     /** The job caught up, and nothing differs. */
     PASSED,
@@ -206,12 +206,11 @@ public record AuditReport(
         : Verdict.PASSED;
   }
 
-  /** Returns true if the job caught up, something was compared, and nothing differs. */
   public boolean passed() {
     return verdict() == Verdict.PASSED;
   }
 
-  /** Returns the JSON keys of the counts that must be 0 and are not. */
+  /** Returns the kinds of differences that the audit found, as JSON keys such as {@code lost}. */
   public List<String> failedFields() {
     List<String> failed = new ArrayList<>();
     addIf(failed, "lost", findings.lost());

@@ -11,10 +11,9 @@ import java.util.List;
  * The start time of an audit, chosen so that a wrong clock can neither overstate what was audited
  * nor change the order of the audits.
  *
- * @param time see {@link #now}
- * @param order the value of {@code started_at}, by which audits are sorted. It normally equals
- *     {@code time}. If a stored audit has a later time because a clock is or was wrong, it is just
- *     after that time
+ * @param time the earlier of this process's time and ClickHouse's
+ * @param order the value of {@code started_at}, by which audits are sorted. It equals {@code time},
+ *     unless a wrong clock has dated a stored audit later. It is then 1 ms after that audit
  */
 record AuditStart(Instant time, Instant order) {
 

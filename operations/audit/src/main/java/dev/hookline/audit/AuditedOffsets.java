@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The Kafka offsets up to which audits have passed. They are read from the {@code audits} table
- * each time, so restoring ClickHouse from a backup also restores the offsets that match its rows.
+ * The Kafka offsets up to which audits have passed. They are stored in the {@code audits} table, so
+ * after ClickHouse is restored from a backup, they match the restored rows.
  *
  * @param topicId empty if no audit has passed
  * @param ends the offset after the last audited record, by partition
@@ -37,7 +37,7 @@ record AuditedOffsets(String topicId, Map<Integer, Long> ends, Instant completeU
    * Returns the offsets to audit next.
    *
    * @param log the offset ranges that Kafka currently retains
-   * @param committed the job's committed offsets; later records are left out
+   * @param committed the job's committed offsets; the result ends there at the latest
    * @param maxRecords the maximum number of records, which is divided equally among the partitions
    */
   OffsetRanges next(OffsetRanges log, Map<Integer, Long> committed, long maxRecords) {

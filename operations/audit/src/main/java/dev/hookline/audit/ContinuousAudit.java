@@ -24,12 +24,12 @@ import java.util.function.Supplier;
 
 /**
  * Audits the records that the job has committed since the last passed audit, and stores the result.
- * Call {@link #poll} every few seconds. It audits once per interval, and immediately if rows are
- * missing or there is a backlog.
+ * Call {@link #poll} every few seconds. It audits once per configured interval, or sooner, for
+ * example if rows are missing or there is a backlog.
  *
- * <p>To determine until when the data is complete, each audit notes its start time and then reads
- * the topic's end offsets. The first passed audit that reaches those offsets stores the noted time
- * as {@code complete_until}.
+ * <p>Each audit notes its start time together with the topic's end offsets. Once audits have passed
+ * up to those offsets, that time is stored as {@code complete_until}, the time up to which the data
+ * is complete.
  *
  * <p>The {@code audits} table holds all state that must survive a restart. Two instances may audit
  * the same records, which is harmless. Not thread-safe.
@@ -37,12 +37,14 @@ import java.util.function.Supplier;
 public final class ContinuousAudit implements AutoCloseable {
 
   /**
-   * The maximum number of records in one audit. It is large because every audit recounts the whole
-   * hours in which its events happened, however few they are.
+   * The maximum number of records in one audit. A few large audits are cheaper than many small
+   * ones, because an audit recounts each hour that has even one of its events.
    */
   private static final int MAX_RECORDS = 2_000_000;
 
-  /** The maximum size of the payloads of one audit, which ClickHouse may parse in one statement. */
+  /**
+   * The maximum total payload size in one audit, because ClickHouse may parse it all in one query.
+   */
   private static final long MAX_PAYLOAD_BYTES = 1L << 30;
 
   /**
@@ -82,7 +84,7 @@ public final class ContinuousAudit implements AutoCloseable {
   private final MissingRowDetector missingRows;
   private final EndMarkers<Instant> markers = new EndMarkers<>();
 
-  /** The committed offsets at the previous poll. Their rows should be inserted by now. */
+  /** The job's committed offsets at the previous poll. The rows up to there should exist by now. */
   private Map<Integer, Long> committedBefore = Map.of();
 
   /**
@@ -99,16 +101,16 @@ public final class ContinuousAudit implements AutoCloseable {
   private Duration lastDuration = Duration.ZERO;
 
   /**
-   * Whether a lagging user table prevented the last audit from advancing {@code complete_until}.
+   * Whether the last audit could not advance {@code complete_until} because a user's table lagged.
    */
   private boolean awaitsTables;
 
   /**
    * Creates the audit, and opens its Kafka consumer.
    *
-   * @param connections must have the writer's ClickHouse client
-   * @param check the application's check of a sample, which must be cheap
-   * @param tables the progress of the users' tables
+   * @param connections its ClickHouse client must be allowed to write
+   * @param check the application's check. It runs in every audit, so it must be cheap
+   * @param tables reports how far the worker has filled each user's table
    * @param interval the time from the start of one audit to the start of the next
    */
   public ContinuousAudit(
@@ -182,8 +184,8 @@ public final class ContinuousAudit implements AutoCloseable {
   }
 
   /**
-   * Returns whether the last audit left out committed records, in which case the caller should poll
-   * again at once.
+   * Returns whether the last audit reached its size limit and left records for the next one. The
+   * caller should then poll again at once.
    */
   public boolean hasBacklog() {
     return hasBacklog;
@@ -240,9 +242,10 @@ public final class ContinuousAudit implements AutoCloseable {
   }
 
   /**
-   * Reads the topic's end offsets, and records them with the given time if they include every event
-   * accepted before that time. This is not the case while the outbox has events, or if the job has
-   * already committed later offsets.
+   * Returns the topic's current offset ranges, and remembers their ends as a marker for {@code
+   * time}. Once audits reach the marker, the data is complete until that time. No marker is set if
+   * accepted events may be missing from Kafka: the outbox may hold events, or the log ends before
+   * the job's committed offsets.
    */
   private OffsetRanges markEnds(Instant time, Map<Integer, Long> committed) {
     // Check the outbox before the topic, because an event may move to Kafka at any time.
@@ -286,9 +289,9 @@ public final class ContinuousAudit implements AutoCloseable {
   }
 
   /**
-   * Moves the audited offsets back if Kafka now has different records at the last of them. This
-   * happens when a truncated log grows past the job's offset again, and the job then skips the new
-   * records before that offset.
+   * Moves the audited offsets back if the last audited records were replaced in Kafka. That happens
+   * if a log is truncated and then grows past the job's offset again. The job skips the new records
+   * before its offset, so they must be audited.
    */
   private AuditedOffsets rewindIfTruncated(AuditedOffsets position, OffsetRanges all) {
     Map<Integer, Long> ends = new TreeMap<>(position.ends());
@@ -307,9 +310,9 @@ public final class ContinuousAudit implements AutoCloseable {
   }
 
   /**
-   * Stores the report, unless it is a first failure without lost events. Such a failure is stored
-   * only if it repeats, because a job restart, a rebuild or an erasure can cause a transient
-   * difference. Lost events are never transient.
+   * Stores the report and returns it. A failure without lost events is stored only if the next
+   * audit fails too, because a job restart, a rebuild or an erasure can cause a transient
+   * difference.
    */
   private Optional<AuditReport> store(AuditReport report) {
     if (!report.passed() && report.findings().lost() == 0 && !differedBefore) {

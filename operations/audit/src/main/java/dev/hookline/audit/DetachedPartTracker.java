@@ -9,14 +9,13 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Records detached ClickHouse parts as data losses, for the job's tables other than {@code
- * normalized_events}. These tables have no list of keys against which their rows could be checked.
- * A detached part therefore counts as a loss until its table is repaired, even if the part is
- * dropped in the meantime.
+ * Records detached ClickHouse parts as data losses. It watches the job's tables except {@code
+ * normalized_events}, which {@link LossDetector} checks event by event. The loss stays open until
+ * {@link #resolve} is called, even if the part is dropped in the meantime.
  */
 public final class DetachedPartTracker {
 
-  /** The tables that a recovery can recompute from the events without their payloads. */
+  /** The tables of hourly counts, which a recovery can recompute even if payloads were deleted. */
   public static final List<String> HOURLY_TABLES =
       List.of("events_by_hour", "employee_metrics_hourly");
 
@@ -24,7 +23,7 @@ public final class DetachedPartTracker {
   public static final List<String> OBJECT_TABLES =
       ObjectTypes.all().stream().map(ObjectType::table).toList();
 
-  /** All tables that are watched. */
+  /** The tables in which a detached part counts as a data loss. */
   public static final List<String> TABLES =
       Stream.of(HOURLY_TABLES, OBJECT_TABLES, List.of("rejected_events", "event_keys"))
           .flatMap(List::stream)
@@ -34,9 +33,9 @@ public final class DetachedPartTracker {
    * Selects the detached parts that are not recorded yet, and whether each is harmless.
    *
    * <p>A broken part is harmless if other parts contain its first and last block numbers, as after
-   * a power cut during a merge. Those parts must predate the server's start, because a newer part
-   * may reuse the numbers or span the gap. Their age is checked only in the first 8 minutes of
-   * uptime, because ClickHouse then removes merged parts. Broken parts of replicated tables are
+   * a power cut during a merge. In the server's first 8 minutes, only parts from before its start
+   * count, because a newer part may reuse the numbers. Later, all parts count, because ClickHouse
+   * has by then removed old parts that it has merged. Broken parts of replicated tables are
    * ignored, because ClickHouse fetches them again.
    */
   private static final String NEW_PARTS =
@@ -71,7 +70,9 @@ public final class DetachedPartTracker {
     this.writer = writer;
   }
 
-  /** Records the parts that were detached since the last call. Call it before a repair. */
+  /**
+   * Records newly detached parts as losses. Call it before a repair, which can then resolve them.
+   */
   public void check() {
     try {
       insert(NEW_PARTS, TABLES);
@@ -102,7 +103,8 @@ public final class DetachedPartTracker {
   }
 
   /**
-   * Marks the recorded losses of these tables as resolved, after they were repaired or accepted.
+   * Marks the recorded losses of these tables as resolved. Call it after the tables were repaired,
+   * or the operator has accepted the loss.
    */
   public void resolve(List<String> tables) {
     insert(OPEN_PARTS, tables);

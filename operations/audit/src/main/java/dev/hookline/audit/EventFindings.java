@@ -4,15 +4,16 @@ package dev.hookline.audit;
  * The counts that an {@link AuditComparison} produces.
  *
  * @param accepted distinct identities in the topic; each undecodable record counts as one identity
- * @param rejected records in rejected_events, except for expired windows. A record that repeats an
- *     identity with a different body is included, although that identity has a row
+ * @param rejected records in {@code rejected_events}, including conflicts, but without those
+ *     counted in {@code expired}
  * @param late rows that are marked as late
  * @param rows rows after deduplication
  * @param lost identities in the log with neither a row nor a reject
- * @param invented rows whose identity is not in the log
+ * @param invented rows whose identity or offset is not in the log
  * @param duplicates identities with more than one row
- * @param payloadMismatch physical rows whose content hash differs from that of their record
- * @param physicalDuplicates physical rows beyond the first of each identity
+ * @param payloadMismatch rows, read without {@code FINAL}, that do not match the Kafka record at
+ *     their offset
+ * @param physicalDuplicates rows, read without {@code FINAL}, beyond the first of each identity
  * @param expired events that were not late, but whose hourly window the job had already discarded
  */
 public record EventFindings(

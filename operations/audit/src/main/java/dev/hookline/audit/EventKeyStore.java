@@ -14,9 +14,9 @@ import java.util.UUID;
 final class EventKeyStore {
 
   /**
-   * Selects the state of each key: whether its event is stored, expected or lost. An insert commits
-   * its events before their keys, but a query does not read both tables at the same instant. An
-   * event therefore counts as lost only if its key's block existed before the query.
+   * Selects, for each event key, whether the event is stored, expected to be stored, or lost. Keys
+   * that were inserted after the comparison began never count as lost, because the query does not
+   * read both tables at the same instant and could miss their events.
    */
   private static final String KEYS =
       """
@@ -53,9 +53,10 @@ final class EventKeyStore {
           insert_deduplicate = 0, async_insert = 0""";
 
   /**
-   * How the events of one monthly partition differ from their keys.
+   * The differences between {@code normalized_events} and {@code event_keys} in one month.
    *
-   * @param unrecorded stored events that have no key, or that are back after an accepted loss
+   * @param unrecorded stored events that have no key, or that have reappeared after their loss was
+   *     accepted
    */
   record Difference(long month, long lost, long accepted, long unrecorded) {}
 
@@ -67,21 +68,24 @@ final class EventKeyStore {
     this.clickHouse = clickHouse;
   }
 
-  /** Compares the given months, and returns a result for each one that has an event or a key. */
+  /**
+   * Compares the events of the given months with their keys. Months without any data are omitted.
+   */
   List<Difference> compare(Collection<Long> months) {
     return clickHouse.list(Sql.of(COMPARE).with("keys", keys(months)), Difference.class);
   }
 
   /**
-   * Adds the missing keys of stored events. A restore from a backup can leave such events, because
-   * it does not trigger materialized views.
+   * Adds a key for each stored event that has none. A restore from a backup can leave such events,
+   * because it does not trigger the materialized view that writes the keys.
    */
   void recordStored(Collection<Long> months) {
     insert(months, "is_stored AND NOT is_expected", "0");
   }
 
   /**
-   * Marks each missing event as an accepted loss, which holds until that event is written again.
+   * Marks the lost events as accepted, so that they are no longer reported. An event that is
+   * written again later is checked again.
    */
   void acceptLost(Collection<Long> months) {
     insert(months, "is_lost", "writes");

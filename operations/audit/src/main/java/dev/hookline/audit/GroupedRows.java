@@ -67,10 +67,11 @@ final class GroupedRows<R extends GroupedRows.Row> implements AutoCloseable {
   }
 
   /**
-   * Creates an empty instance.
+   * Creates a grouping with a custom memory limit, or one for the overflow of another grouping.
    *
    * @param maxGroups the maximum number of groups in memory
-   * @param level how often the rows were split before; each level uses different bits of the hash
+   * @param level how many times the rows were split before; each level uses different bits of the
+   *     hash
    */
   GroupedRows(RowReader<R> reader, int maxGroups, int level) {
     this.reader = reader;

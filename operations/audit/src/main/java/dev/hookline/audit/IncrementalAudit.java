@@ -24,9 +24,9 @@ import java.util.Optional;
 final class IncrementalAudit {
 
   /**
-   * The ClickHouse settings that let queries with FINAL use the skip indexes. Exact mode is off
-   * because it also reads every range that overlaps a selected one, and a small new part overlaps
-   * its whole month. The duplicates that this could miss are looked up by key instead.
+   * The ClickHouse settings that let queries with {@code FINAL} use skip indexes. ClickHouse's
+   * exact mode is off, because one small new part would make it read a whole month. {@code FINAL}
+   * can then miss a duplicate, so the audit searches for duplicates in a separate query.
    */
   static final Map<String, String> SETTINGS =
       Map.of(
@@ -37,8 +37,8 @@ final class IncrementalAudit {
   private static final Duration JOB_TIMEOUT = Duration.ofSeconds(45);
 
   /**
-   * The total time that the application's check may spend waiting. It is kept short because, after
-   * a restore, the wait delays the report of lost events.
+   * The total time that the application's check may spend waiting. It is short because the audit
+   * reports nothing, not even lost events, until that check has ended.
    */
   private static final Duration CHECK_TIMEOUT = Duration.ofSeconds(45);
 

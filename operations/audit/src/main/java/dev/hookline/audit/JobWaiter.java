@@ -18,8 +18,7 @@ import org.jspecify.annotations.Nullable;
 public final class JobWaiter {
 
   /**
-   * The time between two row counts. It is longer than the poll interval, because one flush may be
-   * sent as two inserts.
+   * The time between two row counts. It is long enough for both inserts of a flush that is split.
    */
   private static final Duration COUNT_INTERVAL = Duration.ofSeconds(1);
 
@@ -32,7 +31,7 @@ public final class JobWaiter {
   private @Nullable String lastCounts;
 
   /**
-   * Creates a waiter.
+   * Creates a waiter that polls the job's progress and the row counts.
    *
    * @param counts returns a text that changes when the row counts change
    * @param firingAndFlush how long the job may hold a changed hourly window before it writes it
@@ -72,7 +71,7 @@ public final class JobWaiter {
     return true;
   }
 
-  /** Says what the last check was waiting for. */
+  /** Returns what {@link #await} was last waiting for, as text for the user. */
   public String reason() {
     return reason;
   }

@@ -21,9 +21,9 @@ import java.util.function.Predicate;
  * for {@link StoredLosses}. It needs neither Kafka nor the job.
  *
  * <p>An insert adds the same number of rows to {@code normalized_events} and to {@code event_keys}.
- * {@link #check} therefore reads a partition only if the difference between the two row counts in
- * {@code system.parts} has changed, and otherwise once a day. A changed difference is only a hint,
- * because merging duplicates changes it too, so a loss is reported only after comparing the keys.
+ * If the difference between their row counts changes, rows may have been lost, or duplicates may
+ * just have been merged. {@link #check} then compares the partition key by key. It also compares
+ * unchanged partitions once a day.
  *
  * <p>All state is in ClickHouse. Each method may be interrupted, repeated, or run in two processes.
  */
@@ -32,8 +32,8 @@ public final class LossDetector {
   private static final Duration STATEMENT_TIMEOUT = Duration.ofHours(1);
 
   /**
-   * How often changed row counts are read again before a partition is compared, because they also
-   * differ briefly during each insert.
+   * How many times row counts that suggest a loss are read again before the keys are compared. The
+   * counts of the two tables also disagree briefly during each insert.
    */
   private static final int MAX_REREADS = 2;
 
@@ -75,7 +75,7 @@ public final class LossDetector {
   private final EventKeyStore keys;
   private final DetachedPartTracker detachedParts;
 
-  /** Creates a detector. All methods except {@link #findReadOnly} need the writer's client. */
+  /** Creates a detector. The client must be allowed to write, except for {@link #findReadOnly}. */
   public LossDetector(ClickHouseClient clickHouse) {
     this.clickHouse = clickHouse.withTimeout(STATEMENT_TIMEOUT);
     this.keys = new EventKeyStore(this.clickHouse);
@@ -83,8 +83,8 @@ public final class LossDetector {
   }
 
   /**
-   * Compares the partitions that may have lost rows, plus at most one that has not been compared
-   * for a day.
+   * Searches for lost events in the partitions whose row counts suggest a loss, and in at most one
+   * partition that was not searched for a day. Returns all known losses.
    */
   public StoredLosses check() {
     List<Partition> partitions = partitions();
@@ -97,7 +97,7 @@ public final class LossDetector {
     return checkMonths(months);
   }
 
-  /** Compares all partitions, which reads the id of every event. */
+  /** Searches all partitions for lost events, which reads the id of every event. */
   public StoredLosses checkAll() {
     return checkMonths(allMonths());
   }
@@ -119,8 +119,8 @@ public final class LossDetector {
   }
 
   /**
-   * Accepts all open losses and returns them. Later losses are still reported. The hourly tables
-   * keep counting the lost events until a recovery recomputes them.
+   * Marks all current losses as accepted, so that they are no longer reported, and returns them.
+   * The hourly tables keep counting the lost events until a recovery recomputes those tables.
    */
   public StoredLosses accept() {
     StoredLosses open = checkAll();
@@ -144,8 +144,8 @@ public final class LossDetector {
   }
 
   /**
-   * Compares the months with their keys, stores the results, and returns the months that have
-   * events without a key.
+   * Compares the events of these months with {@code event_keys}, and stores the results in {@code
+   * loss_checks}. Returns the months that have events without a key.
    */
   private Set<Long> compareAndStore(Set<Long> months) {
     if (months.isEmpty()) {

@@ -16,7 +16,7 @@ import java.util.Set;
 
 /**
  * Looks for Kafka records in the given offset ranges that have no row. It is cheap enough to run
- * every few seconds: it reads no payload from ClickHouse, and reads Kafka only at offsets without a
+ * every few seconds: it reads no payload from ClickHouse, and reads Kafka only if an offset has no
  * row. False positives are possible, because the job may be about to insert the row. Not
  * thread-safe.
  */
@@ -76,8 +76,8 @@ final class MissingRowDetector {
   }
 
   /**
-   * Returns the offsets that have neither a row nor a reject, except for known duplicates. Returns
-   * at most as many as one query can look up.
+   * Returns up to {@link AuditQueries#MAX_EVENT_IDS} offsets that have neither a row nor a reject,
+   * and are not known to be duplicates.
    */
   private Set<Offset> withoutRow(AuditQueries queries, OffsetRanges offsets) {
     Set<Offset> explained = new HashSet<>(duplicates);

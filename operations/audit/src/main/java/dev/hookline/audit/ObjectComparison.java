@@ -25,11 +25,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Derives the objects, such as pull requests, from the stored payloads again, and compares them
- * with the object tables. An object matches if its event produces the stored row, and no audited
- * event produces a higher version. A row from a later event is therefore not a difference.
+ * with the object tables. A stored row is correct if the event that it names produces exactly this
+ * row, and no audited event produces a higher version.
  *
- * <p>Call {@link #readTables}, wait until the job has stored the events of these rows, and then
- * call {@link #compare} once. Not thread-safe.
+ * <p>Call {@link #readTables}, wait until the job has stored the events behind the rows just read,
+ * and then call {@link #compare} once. Not thread-safe.
  */
 public final class ObjectComparison implements AutoCloseable {
 
@@ -41,7 +41,10 @@ public final class ObjectComparison implements AutoCloseable {
     AUDITED,
     /** Derived from an event after the audited offsets, so it need not be stored yet. */
     LATER,
-    /** A marker for an event whose payload could not be read. */
+    /**
+     * Marks an event whose objects cannot be verified: its payload is missing, unreadable or
+     * erased.
+     */
     UNREAD
   }
 
@@ -83,7 +86,7 @@ public final class ObjectComparison implements AutoCloseable {
   private final GroupedRows<Row> byEvent = new GroupedRows<>(Row::read);
   private long events;
 
-  /** Compares the objects of all events. The job must have caught up. */
+  /** Compares the object tables with all stored events. The job must not be writing. */
   public static List<ObjectFindings> ofIdleJob(ClickHouseClient clickHouse) {
     try (var comparison = new ObjectComparison(clickHouse, Optional.empty(), false, step -> {})) {
       comparison.readTables();
@@ -92,9 +95,8 @@ public final class ObjectComparison implements AutoCloseable {
   }
 
   /**
-   * Checks that the objects of the events within the offsets are stored in the same version or a
-   * newer one. It looks them up by key instead of scanning the tables, and does not compare their
-   * content.
+   * Checks that each object of the events within the offsets is stored, in that event's version or
+   * a newer one. It looks the objects up by key, and does not compare their content.
    */
   static List<ObjectFindings> byKeys(ClickHouseClient clickHouse, OffsetRanges offsets) {
     try (var comparison =
@@ -145,9 +147,10 @@ public final class ObjectComparison implements AutoCloseable {
   }
 
   /**
-   * Returns the SQL condition that a row belongs to an audited event. The {@code page} condition
-   * limits it to the events that are being read. It selects by identity rather than by offset,
-   * because FINAL must also see an event's copies at other offsets.
+   * Returns an SQL condition for the rows that belong to an audited event. It selects by identity
+   * rather than by offset, so that {@code FINAL} also sees duplicates at other offsets.
+   *
+   * @param page an SQL condition for the batch of events that is being read
    */
   private String isAudited(String page) {
     String condition =
@@ -231,9 +234,9 @@ public final class ObjectComparison implements AutoCloseable {
   }
 
   /**
-   * Classifies the stored rows that name an event, but that its payload does not produce. They are
-   * unverified if the payload was unreadable, and differing otherwise. The UNREAD markers must be
-   * added first.
+   * Counts the stored object rows that name one event as their origin, although that event does not
+   * produce them. They count as unverified if a {@link Side#UNREAD} marker was added before them,
+   * and as differing otherwise.
    */
   private final class UnmatchedRows {
     final String event;
@@ -284,8 +287,8 @@ public final class ObjectComparison implements AutoCloseable {
   }
 
   /**
-   * The comparison of one object table. In a partial audit, the stored row may come from an event
-   * outside the audited offsets, so such objects are looked up by key in batches.
+   * The comparison of one object table. A partial audit reads only the rows of the audited events,
+   * so this class looks up objects that seem to be missing by key, in batches.
    */
   private final class TableComparison {
     final ObjectTable table;

@@ -23,7 +23,7 @@ public final class ObjectFindings {
     return table;
   }
 
-  /** Returns the number of objects in the table or in the events. */
+  /** Returns the number of objects that were compared, including those that the table lacks. */
   public long objects() {
     return objects;
   }
@@ -34,8 +34,8 @@ public final class ObjectFindings {
   }
 
   /**
-   * Returns the number of rows that could not be checked, because their event's payload is missing
-   * or unreadable.
+   * Returns the number of rows that could not be checked, because their event's payload is missing,
+   * unreadable or erased.
    */
   public long unverified() {
     return unverified;

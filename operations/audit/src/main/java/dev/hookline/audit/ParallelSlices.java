@@ -13,16 +13,12 @@ import java.util.concurrent.Future;
 import java.util.function.Function;
 import java.util.stream.LongStream;
 
-/** Splits offset ranges into slices of a bounded size, and compares them on all cores. */
+/** Splits offset ranges into slices of a bounded size, and audits the slices in parallel. */
 final class ParallelSlices {
-  /**
-   * The maximum size of a slice, which limits the keys that ClickHouse holds in memory for a query.
-   */
+  /** The maximum number of records in a slice, which limits the memory of ClickHouse's queries. */
   static final int MAX_RECORDS = 100_000;
 
-  /**
-   * The minimum size of a slice. Below it, the overhead of the queries outweighs the actual work.
-   */
+  /** The minimum number of records for which an additional slice is worth its queries. */
   private static final int MIN_RECORDS = 10_000;
 
   /**

@@ -8,10 +8,7 @@ import dev.hookline.contract.MalformedBodyException;
 import dev.hookline.contract.WebhookRecord;
 import java.util.Arrays;
 
-/**
- * Computes the expected hash of an event's {@code payload} column, following
- * docs/reference/events.md#hourly-activity-per-person and the table's DDL.
- */
+/** Computes the hash that an event's {@code payload} column should have, from its Kafka record. */
 final class StoredPayload {
 
   /** The size of the largest body that is stored. For a larger body, the column is NULL. */

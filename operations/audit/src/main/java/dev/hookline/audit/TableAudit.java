@@ -25,7 +25,7 @@ final class TableAudit {
 
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
 
-  /** How long to wait for missing rows while the worker adds none of them. */
+  /** How long to keep waiting for missing rows if their number does not decrease. */
   private static final Duration MAX_IDLE_TIME = Duration.ofMinutes(1);
 
   private static final Instant END_OF_TIME = Instant.parse("2262-01-01T00:00:00Z");
@@ -39,8 +39,9 @@ final class TableAudit {
   }
 
   /**
-   * Compares the rows, values and aggregates of all tables, and adds the result to the report. It
-   * waits for missing rows as long as the worker keeps adding some.
+   * Compares the rows, values and aggregates of the users' tables with the events, and returns the
+   * report with the result added. Within the wait budget, it waits for missing rows as long as
+   * their number decreases.
    */
   AuditReport compareAll(AuditReport events, WaitBudget waits) throws InterruptedException {
     Scope scope = scope(events, events.offsets(), events.since().isPresent());
@@ -70,13 +71,13 @@ final class TableAudit {
   }
 
   /**
-   * Compares the rows of the audited events in each table that the worker reports as complete, and
-   * adds the result to the report.
+   * Checks that the users' tables have the rows of the audited events, and returns the report with
+   * the result added. It skips tables that the worker has not yet filled up to {@code stored}.
    *
    * @param stored a time by which the events were stored, in epoch milliseconds on ClickHouse's
    *     clock
-   * @param ifBehind the coverage to report if a table is not complete; it must not advance the
-   *     audited time
+   * @param ifBehind the coverage to report if a table is skipped; it must not advance {@code
+   *     complete_until}
    */
   AuditReport compareNew(
       AuditReport events,
@@ -108,8 +109,8 @@ final class TableAudit {
   }
 
   /**
-   * Returns whether all tables are up to date, so that none would prevent an audit from advancing
-   * {@code complete_until}.
+   * Returns whether the worker has caught up with the users' tables, so that they no longer keep an
+   * audit from advancing {@code complete_until}.
    */
   boolean isUpToDate(Supplier<List<TableProgress>> progress) {
     return behind(Long.MAX_VALUE, progress).allMatch(TableState::isUpToDate);

@@ -23,7 +23,7 @@ import org.apache.kafka.common.header.Header;
 public final class TruncatedRowFinder {
 
   /**
-   * The SQL expression for {@link Row#hash}. It uses only columns that an erasure never changes.
+   * The SQL for {@link Row#hash}, which identifies a row by columns that an erasure never changes.
    */
   public static final String HASH_SQL =
       "hex(sipHash64(topic_id, kafka_partition, kafka_offset, event_id, received_at, payload_size))";
@@ -40,7 +40,7 @@ public final class TruncatedRowFinder {
   /**
    * A stored event or reject.
    *
-   * @param key the Kafka key of an event's record; for a reject, only the event id in that key
+   * @param key the Kafka key of an event's record; for a reject, only its event id
    * @param receivedAt the epoch if it is unknown
    * @param size the size of the record's value; 0 if it is unknown
    */
@@ -70,7 +70,8 @@ public final class TruncatedRowFinder {
    * rows of the range in memory.
    *
    * @param topic the topic's id and current offsets
-   * @param range must not begin before the log, but may end after it
+   * @param range the offsets to search; it must not begin before the partition's first offset, but
+   *     may extend past its end
    */
   public static List<Row> find(
       ClickHouseClient clickHouse, WebhookLog log, OffsetRanges topic, int partition, Range range) {
@@ -94,9 +95,9 @@ public final class TruncatedRowFinder {
   }
 
   /**
-   * Returns the rows at a record's offset that belong to earlier, truncated records. If the current
-   * record has a row too, another event is included only if it is older than that record, because a
-   * truncation cannot explain a newer one.
+   * Returns the rows at this record's offset that were written for a different record, which Kafka
+   * lost in a truncation. If the record has a row of its own, events that are not older than the
+   * record are left out, because a truncation cannot explain them.
    */
   private static List<Row> replaced(List<Row> rows, ConsumerRecord<byte[], byte[]> record) {
     List<Row> others = new ArrayList<>(rows);

@@ -6,9 +6,8 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * The total time that one audit may spend waiting. Only the waits use it up, because the
- * comparisons in between can take longer than any sensible timeout in a large installation. Not
- * thread-safe.
+ * The total time that one audit may spend waiting. Time spent on comparisons is not deducted,
+ * because in a large installation they can take longer than any sensible timeout. Not thread-safe.
  */
 public final class WaitBudget {
 
@@ -21,7 +20,6 @@ public final class WaitBudget {
   private final Sleeper sleeper;
   private Duration remaining;
 
-  /** Creates a budget that measures the time with the sleeper. */
   public WaitBudget(Duration total, Sleeper sleeper) {
     this.remaining = total;
     this.sleeper = sleeper;

@@ -46,7 +46,7 @@ public record Cell(JsonNode value, String text) {
     return of(JsonNodeFactory.instance.textNode(text), ColumnUnit.NUMBER);
   }
 
-  /** Returns the cell of a value that is not known. */
+  /** Returns the cell for a missing value, which is shown as a dash. */
   public static Cell none() {
     return new Cell(JsonNodeFactory.instance.nullNode(), NONE);
   }

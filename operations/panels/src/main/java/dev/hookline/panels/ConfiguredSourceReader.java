@@ -15,7 +15,7 @@ import java.util.TreeSet;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Asks the gateway which organisations and sources have a secret. Thread-safe. */
+/** Asks the gateway which organisations and sources have a webhook secret. Thread-safe. */
 public final class ConfiguredSourceReader {
   private static final Logger LOG = LoggerFactory.getLogger(ConfiguredSourceReader.class);
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -33,7 +33,10 @@ public final class ConfiguredSourceReader {
     settings = URI.create(admin + "/settings");
   }
 
-  /** Returns the sources that had a secret other than the demo's at the last {@link #read}. */
+  /**
+   * Returns the organisation's sources that have a real webhook secret, not just the demo's, as of
+   * the last {@link #read}.
+   */
   public Set<String> connected(String org) {
     return connected.getOrDefault(org, Set.of());
   }

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Reads the stored events and the rejects of one organisation. */
+/** Reads the stored events and the rejected events of one organisation. */
 public final class EventLog {
   private static final int MAX_DELIVERIES = 100;
 
@@ -55,8 +55,9 @@ public final class EventLog {
       """;
 
   /**
-   * The content of an event's page, which events.js renders. The deliveries are the stored event
-   * followed by its rejects, and the objects are those that the event is about.
+   * The content of an event's page, which events.js renders. {@code deliveries} lists the stored
+   * event and then any rejected deliveries of it. {@code objects} lists what the event is about,
+   * such as a pull request.
    */
   public record EventPage(
       List<ResultRow> deliveries, List<ResultRow> objects, boolean showsPayloads) {}
@@ -64,7 +65,9 @@ public final class EventLog {
   private final ClickHouseClient clickhouse;
   private final String org;
 
-  /** Creates a reader for one organisation. The analyst's grants are enough. */
+  /**
+   * Creates a reader for one organisation. The client may be that of the read-only analyst user.
+   */
   public EventLog(ClickHouseClient clickhouse, String org) {
     this.clickhouse = clickhouse;
     this.org = org;
@@ -98,14 +101,16 @@ public final class EventLog {
     return Optional.ofNullable(clickhouse.query(query).at("/data/0/payload").textValue());
   }
 
-  /** Returns the deliveries with this event id or delivery id, stored events before rejects. */
+  /**
+   * Returns the deliveries with this event id or delivery id, stored events before rejected ones.
+   */
   public List<ResultRow> find(String id, int limit) {
     return deliveries("event_id = {id:String} OR delivery_id = {id:String}", id, limit, false);
   }
 
   /**
-   * Reads the page of the event with the key {@code source:event_id}. The detail of a reject may
-   * quote the payload, so it is empty unless people are visible.
+   * Reads the page of the event with the key {@code source:event_id}. The error detail of a
+   * rejected event may quote the payload, so it is left empty unless personal data may be shown.
    *
    * @param objectsOf finds the name and link of each object that the event is about
    */

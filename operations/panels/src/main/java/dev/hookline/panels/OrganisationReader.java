@@ -9,7 +9,7 @@ import java.util.TreeSet;
 public final class OrganisationReader {
   private final ClickHouseClient clickhouse;
 
-  /** Creates a reader. The analyst's grants are enough. */
+  /** Creates a reader. The client may be that of the read-only analyst user. */
   public OrganisationReader(ClickHouseClient clickhouse) {
     this.clickhouse = clickhouse;
   }
@@ -35,7 +35,8 @@ public final class OrganisationReader {
   }
 
   /**
-   * Returns the only organisation, as the default for {@code org}.
+   * Returns the only organisation that has events, which is the default of the {@code org}
+   * parameter.
    *
    * @throws ParameterException if there is not exactly one
    */

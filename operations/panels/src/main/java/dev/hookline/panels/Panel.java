@@ -16,7 +16,8 @@ import java.util.regex.Pattern;
  *   <li>A line, bar or stacked chart has its horizontal axis first, and then a column for each
  *       series.
  *   <li>{@link ColumnUnit#ofColumn} derives a column's unit from its name.
- *   <li>Columns that end with login, logins or payload are hidden, unless people are visible.
+ *   <li>Columns whose names end with {@code login}, {@code logins} or {@code payload} are hidden,
+ *       unless personal data may be shown.
  *   <li>{@code X_link} makes the cells of column X link to an object, such as {@code event:KEY}.
  *       {@code link} does so for the first column. {@code url} is the row's address at its
  *       provider.
@@ -30,14 +31,16 @@ import java.util.regex.Pattern;
  * @param order position among all panels, ascending; the first panel of a page also orders the
  *     page. A panel without this header comes last on its page
  * @param title display name
- * @param chart how it is drawn: line, bar, stacked, table, or a chart that its parser adds
+ * @param chart how it is drawn: {@code line}, {@code bar}, {@code stacked}, {@code table}, or a
+ *     chart that its parser adds
  * @param unit what the vertical axis counts, such as events; empty for a table
  * @param about a description. Its first sentence is the caption, of at most 60 characters. The web
  *     page shows the other sentences behind "Explain"
  * @param explains the name of the explanation that lists the rows behind the panel's numbers, if a
  *     console plugin provides one
  * @param options the further keys of its header, which its {@link PanelParser} allows
- * @param sql one SELECT, which may use the org parameter and those of {@link TimeRange#bind}
+ * @param sql one SELECT, which may use the {@code org} parameter and those of {@link
+ *     TimeRange#bind}
  */
 public record Panel(
     String name,
@@ -68,7 +71,10 @@ public record Panel(
     return value.equals(options.get(option));
   }
 
-  /** Returns whether the panel shows values by period, and its last period has not ended yet. */
+  /**
+   * Returns whether the panel groups its values by period, such as by week, and the last period of
+   * the range has not ended yet.
+   */
   public boolean isRunning(TimeRange range, Instant now) {
     return parameters().contains("period") && range.isRunning(now);
   }

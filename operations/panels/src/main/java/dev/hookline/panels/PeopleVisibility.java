@@ -6,8 +6,8 @@ public enum PeopleVisibility {
   VISIBLE;
 
   /**
-   * Returns whether a column is shown. Personal data is in columns that end with login, logins or
-   * payload.
+   * Returns whether a column may be shown. If people are hidden, this is false for names that end
+   * with {@code login}, {@code logins} or {@code payload}.
    */
   boolean shows(String column) {
     return this == VISIBLE || !column.matches(".*(logins?|payload)");

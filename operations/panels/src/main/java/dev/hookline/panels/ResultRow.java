@@ -33,7 +33,9 @@ public record ResultRow(@JsonValue JsonNode json) {
     return rows.isEmpty() ? 0 : rows.get(0).json.path("total").asLong();
   }
 
-  /** Returns a row with the columns of this row and of another row. Both rows must exist. */
+  /**
+   * Returns a row with the columns of this row and of another row. Neither may be {@link #MISSING}.
+   */
   public ResultRow join(ResultRow other) {
     return new ResultRow(json.<ObjectNode>deepCopy().setAll((ObjectNode) other.json));
   }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param rows the rows, each with one cell for each column
  * @param notes what a reader should know, such as which data is missing
- * @param running whether the last period of its rows or trends has not ended
+ * @param running whether the table's last period, such as the current week, is still in progress
  */
 public record ResultTable(
     List<Column> columns, List<List<Cell>> rows, List<String> notes, boolean running) {
@@ -23,12 +23,11 @@ public record ResultTable(
   private static final String ALL_ROWS = "all_rows";
   private static final String WHY_NOT_LISTED = "why_not_listed";
 
-  /** Creates a table whose last period, if it has periods, has ended. */
+  /** Creates a table with {@code running} set to false. */
   public ResultTable(List<Column> columns, List<List<Cell>> rows, List<String> notes) {
     this(columns, rows, notes, false);
   }
 
-  /** Creates a table without notes. */
   public ResultTable(List<Column> columns, List<List<Cell>> rows) {
     this(columns, rows, List.of());
   }
@@ -72,7 +71,10 @@ public record ResultTable(
     return new ResultTable(columns, rows, notes, isRunning);
   }
 
-  /** Formats ClickHouse's JSON result, and drops the columns that must not be shown. */
+  /**
+   * Formats ClickHouse's JSON result as a table. Columns with personal data are dropped if people
+   * are hidden.
+   */
   public static ResultTable of(JsonNode result, TimeRange range, PeopleVisibility people) {
     List<Column> columns = new ArrayList<>();
     Map<String, String> types = new HashMap<>();

@@ -35,7 +35,7 @@ final class RollupChartReader {
 
   /**
    * Matches the names of grouping columns that are assumed to hold no personal data, so their
-   * values are shown even if people are hidden.
+   * values are shown even if personal data is hidden.
    */
   private static final Pattern CATEGORY = Pattern.compile("(.*_)?(currency|status|type|kind|plan)");
 

@@ -13,10 +13,10 @@ import org.jspecify.annotations.Nullable;
  *     day
  * @param refusals the number of requests that the gateway has refused since its start; null if the
  *     gateway has never responded
- * @param conflicts the number of open conflicts
+ * @param conflicts the number of unresolved conflicts, which are known event ids that arrived with
+ *     a different body
  * @param timeWarning empty unless the time field that the source's YAML names cannot be read
- * @param idWarning empty unless an event lacked the id field that the source's YAML names, within
- *     an hour of the newest event
+ * @param idWarning empty unless a recent event lacked the id field that the source's YAML names
  */
 public record SourceSummary(
     String org,

@@ -8,12 +8,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Counts the arrivals, refusals and conflicts of each source. */
+/**
+ * Counts each source's received events, refused deliveries and conflicts (known event ids with a
+ * different body).
+ */
 public final class SourceSummaryReader {
 
   /**
-   * Counts each source's events of the last day, and its open conflicts. It reads unmerged rows,
-   * because the table is not sorted by the time of receipt.
+   * Counts each source's events of the last day, and its open conflicts. It avoids FINAL, which
+   * would be slow because the table is not sorted by the time of receipt.
    */
   private static final String COUNTS =
       """
@@ -33,13 +36,14 @@ public final class SourceSummaryReader {
 
   private final ClickHouseClient clickhouse;
 
-  /** Creates a reader. The analyst's grants are enough. */
+  /** Creates a reader. The client may be that of the read-only analyst user. */
   public SourceSummaryReader(ClickHouseClient clickhouse) {
     this.clickhouse = clickhouse;
   }
 
   /**
-   * Returns the sources that have recent events, conflicts, or a secret other than the demo's.
+   * Summarizes each source that has events from the last day, open conflicts, or a webhook secret
+   * other than the demo's.
    *
    * @param org empty for all organisations
    * @param gateway the gateway's {@code /settings}; a missing node if it is down

@@ -38,9 +38,9 @@ public final class TableSummaryReader {
       SETTINGS do_not_merge_across_partitions_select_final = 1""";
 
   /**
-   * Lists the derived tables with their columns and the age of their last refresh. The age is that
-   * of the view's inner table, which each refresh creates anew, because only the auditor may read
-   * the state of the refreshes directly.
+   * Lists the derived tables with their columns and the age of their last refresh. Each refresh
+   * recreates the view's inner table, so the query uses that table's age, which needs no grant on
+   * {@code system.view_refreshes}.
    */
   private static final String DERIVED_TABLES =
       """
@@ -64,7 +64,7 @@ public final class TableSummaryReader {
 
   private final ClickHouseClient clickhouse;
 
-  /** Creates a reader. It needs the auditor's client. */
+  /** Creates a reader. The client must be that of ClickHouse's auditor user. */
   public TableSummaryReader(ClickHouseClient clickhouse) {
     this.clickhouse = clickhouse;
   }
@@ -97,7 +97,10 @@ public final class TableSummaryReader {
     return summaries;
   }
 
-  /** Returns a line for each typed table that has rows without a readable payload. */
+  /**
+   * Returns a warning for each typed table that has rows whose payload could not be read, or whose
+   * rows could not be counted.
+   */
   public List<String> unreadablePayloads() {
     List<String> lines = new ArrayList<>();
     for (TypedTable table : TypedTables.list(clickhouse)) {

@@ -42,8 +42,9 @@ public record TimeRange(Instant from, Instant to, PeriodUnit period, ZoneId zone
   /**
    * Parses a range from user input.
    *
-   * @param input from, to, period and tz, each optional. The default period suits the length of the
-   *     range. The optional key "at" narrows the range to the period that contains that day
+   * @param input {@code from}, {@code to}, {@code period} and {@code tz}, each optional. The
+   *     default period suits the length of the range. The optional key {@code at} narrows the range
+   *     to the period that contains that day
    * @throws ParameterException if a value is invalid
    */
   public static TimeRange parse(Map<String, String> input, Instant now) {
@@ -103,14 +104,18 @@ public record TimeRange(Instant from, Instant to, PeriodUnit period, ZoneId zone
     return new TimeRange(start, end, period, zone);
   }
 
-  /** Returns the first day of each period, as internal_periods does. */
+  /**
+   * Returns the first day of each period in this range, like the {@code internal_periods} view in
+   * ClickHouse.
+   */
   public List<LocalDate> periods() {
     LocalDate last = period.firstDay(to.minusMillis(1), zone);
     return period.firstDay(from, zone).datesUntil(last.plusDays(1), period.length).toList();
   }
 
   /**
-   * Returns a copy whose period is lengthened, if necessary, to give at most {@code max} periods.
+   * Returns a copy with longer periods (such as weeks instead of days) if this range would
+   * otherwise have more than {@code max} of them.
    */
   public TimeRange withMaxPeriods(int max) {
     if (period == PeriodUnit.YEAR || periods().size() <= max) {
@@ -146,8 +151,8 @@ public record TimeRange(Instant from, Instant to, PeriodUnit period, ZoneId zone
   }
 
   /**
-   * Binds this range to a query as the parameters from, to, period, tz, and before, which is the
-   * start of the previous range.
+   * Binds this range to the query parameters {@code from}, {@code to}, {@code period} and {@code
+   * tz}. It also binds {@code before} to the start of the previous range.
    */
   public Sql bind(String query) {
     return Sql.of(query)

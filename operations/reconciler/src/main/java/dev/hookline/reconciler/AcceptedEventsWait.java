@@ -18,7 +18,10 @@ import java.util.function.Consumer;
  */
 public interface AcceptedEventsWait {
 
-  /** Returns once the events are stored, or else throws a {@link HooklineException}. */
+  /**
+   * Blocks until the events are stored. Throws a {@link HooklineException} if that takes too long
+   * or cannot be confirmed.
+   */
   void await() throws InterruptedException;
 
   /**

@@ -16,8 +16,8 @@ import java.util.Set;
  */
 public final class EventKeyMatcher {
   /**
-   * The largest difference in time between matching keys. A webhook takes its time from the last
-   * change of its object, which may be a little after the event.
+   * How many seconds the times of two keys may differ and still match. A webhook carries the time
+   * of its object's last change, which may be a little after the event.
    */
   private static final int TOLERANCE_SECONDS = 5;
 
@@ -32,7 +32,7 @@ public final class EventKeyMatcher {
 
   private final Set<Long> matched = new HashSet<>();
 
-  /** Reads the keys of the imported events that happened since a time. */
+  /** Creates a matcher whose stored events are the imported events since the given time. */
   static EventKeyMatcher importedSince(
       ClickHouseClient clickHouse, String org, EventKeyReader keys, Instant since) {
     Sql importedKeys =
@@ -52,8 +52,9 @@ public final class EventKeyMatcher {
   }
 
   /**
-   * Adds the key of a candidate event, and returns true if the event is missing, that is, if the
-   * key is new and matches no stored event. Each stored event matches at most one key.
+   * Adds the key of an event that may be missing, and returns true if it is missing. Returns false
+   * if the key matches a stored event or was added before. Each stored event matches at most one
+   * key.
    */
   public boolean add(EventKey key) {
     long number = key.number();
@@ -79,7 +80,7 @@ public final class EventKeyMatcher {
     return unmatched.containsKey(key.number());
   }
 
-  /** Returns how many different keys were added. */
+  /** Returns the number of distinct keys that were passed to {@link #add}. */
   public int added() {
     return matched.size();
   }

@@ -15,7 +15,10 @@ import java.util.function.Consumer;
 import org.apache.hc.client5.http.classic.methods.HttpPost;
 import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
 
-/** Sends deliveries to the gateway one at a time, and retries each until it is acknowledged. */
+/**
+ * Sends deliveries to the gateway one at a time. It retries transient failures with a backoff, and
+ * throws a {@link HooklineException} after ten attempts or a permanent failure.
+ */
 public final class GatewaySender implements Consumer<OutgoingDelivery> {
 
   /** With a backoff of 1, 2, 4 … seconds, these attempts take about eight minutes. */
@@ -29,9 +32,9 @@ public final class GatewaySender implements Consumer<OutgoingDelivery> {
   private final Consumer<String> log;
 
   /**
-   * Creates a sender, without contacting the gateway.
+   * Creates a sender that authenticates its deliveries with the secret.
    *
-   * @param gateway its base address, such as {@code http://127.0.0.1:8080}
+   * @param gateway the gateway's base URL, such as {@code http://127.0.0.1:8080}
    */
   public GatewaySender(URI gateway, Secret secret, Sleeper sleeper, Consumer<String> log) {
     this.gateway = gateway;
@@ -45,7 +48,10 @@ public final class GatewaySender implements Consumer<OutgoingDelivery> {
     deliver(delivery, Set.of());
   }
 
-  /** Sends as {@link #accept} does, but returns false if the body is invalid or too large. */
+  /**
+   * Like {@link #accept}, but returns false instead of throwing if the gateway refuses the body as
+   * invalid (400) or too large (413).
+   */
   public boolean offer(OutgoingDelivery delivery) {
     return deliver(delivery, Set.of(400, 413)).isAcknowledged();
   }

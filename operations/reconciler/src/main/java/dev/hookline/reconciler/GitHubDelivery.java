@@ -29,8 +29,8 @@ record GitHubDelivery(
     boolean acknowledged)
     implements HookStateStore.Entry {
   /**
-   * How old a delivery must be before it can count as missed. GitHub's lists lag, and a throttled
-   * delivery may still arrive.
+   * How old a delivery must be before it can count as missed. GitHub lists deliveries with a delay,
+   * and a throttled delivery may still arrive.
    */
   static final Duration GRACE = Duration.ofMinutes(10);
 
@@ -60,8 +60,8 @@ record GitHubDelivery(
   }
 
   /**
-   * Returns whether the exponential backoff (10, 20, 40 … minutes) since the last attempt has
-   * elapsed.
+   * Returns whether the backoff since the last attempt has elapsed. The backoff starts at 10
+   * minutes, and doubles with each attempt up to 320 minutes.
    */
   boolean isDue(Instant now) {
     return last.plus(GRACE.multipliedBy(1L << Math.min(attempts - 1, MAX_DOUBLINGS))).isBefore(now);

@@ -23,8 +23,9 @@ import java.util.function.Consumer;
 record GitHubHook(String name, String path, Instant createdAt) {
 
   /**
-   * Finds the active hooks that deliver to the organisation. Each repository costs a request, so
-   * only the named repositories are searched, or all if none is named and no other hook exists.
+   * Finds the active hooks that deliver to the organisation: those of the GitHub organisation, of
+   * the App, and of the named repositories. If no repository is named and no hook is found, it
+   * searches all repositories, which costs a request each.
    *
    * @param problems receives a line for each inactive hook and each inaccessible repository
    */

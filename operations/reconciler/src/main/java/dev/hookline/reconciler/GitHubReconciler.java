@@ -27,7 +27,9 @@ import java.util.Set;
  * is deduplicated.
  */
 public final class GitHubReconciler {
-  /** How far a run overlaps the previous run, to allow for late entries and clock skew. */
+  /**
+   * How far a run overlaps the previous one, to allow for clock skew and deliveries listed late.
+   */
   private static final Duration OVERLAP = Duration.ofHours(1);
 
   /** GitHub recommends this delay between two POSTs. */
@@ -68,7 +70,10 @@ public final class GitHubReconciler {
     return new ReconcileResult(compared, redelivered.size(), problems);
   }
 
-  /** Compares GitHub's list with the stored events, and records and returns missed deliveries. */
+  /**
+   * Returns the deliveries that GitHub lists for the hook but that are not stored, and records them
+   * as missed.
+   */
   private List<GitHubDelivery> compare(GitHubHook hook, HookStateStore state) {
     Instant until = api.now().minus(GitHubDelivery.GRACE);
     Instant keptFrom = api.now().minus(api.deliveryRetention());
@@ -149,8 +154,8 @@ public final class GitHubReconciler {
   }
 
   /**
-   * Returns whether the delivery's event was imported. An imported event has another id, so a
-   * redelivery would count twice.
+   * Returns whether an import has already stored the delivery's event. The imported event has a
+   * different id, so a redelivery would be counted a second time.
    */
   private boolean wasImported(String path, String eventType, EventKeyMatcher imported) {
     if (imported.isEmpty() || !GitHubKeys.covers(eventType)) {

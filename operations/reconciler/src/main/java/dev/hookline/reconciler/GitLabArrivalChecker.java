@@ -15,8 +15,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds out which of GitLab's deliveries are stored. The job cannot deduplicate a recovered event
- * against its original, because their ids differ.
+ * Finds out which deliveries in a GitLab hook's log are already stored. They must not be sent
+ * again: a recovered delivery gets a new event id, so the job would not recognise it as a
+ * duplicate.
  */
 final class GitLabArrivalChecker {
   /**
@@ -74,7 +75,7 @@ final class GitLabArrivalChecker {
 
   /**
    * Returns whether another hook has delivered the same event. Each hook uses its own delivery id,
-   * so the bodies are compared, or the import keys if the stored payload was deleted.
+   * so it compares the bodies. If the stored payload was deleted, it compares {@link EventKey}s.
    */
   private boolean arrivedByOtherHook(GitLabDelivery delivery) {
     List<EventKey> keys = KEYS.of(delivery.eventType(), delivery.body().toString());

@@ -14,12 +14,12 @@ import dev.hookline.reconciler.api.ApiFields;
 import java.time.Instant;
 
 /**
- * An entry in the event log of a GitLab webhook. The log redacts email addresses, so its body does
- * not have the hash of the delivered body.
+ * An entry in the event log of a GitLab webhook. GitLab redacts email addresses in the log, so the
+ * logged body can differ from the delivered one.
  *
  * @param eventId the event id in the gateway's response; if the gateway did not acknowledge the
  *     delivery, an id derived from the body, which is the same for all hooks
- * @param deliveryId the Idempotency-Key; empty before GitLab 17.4
+ * @param deliveryId the {@code Idempotency-Key} header; empty before GitLab 17.4
  * @param eventType empty if the log has no usable body, because of its size or a custom template
  * @param deliveredAt when the request began
  * @param acknowledged whether a gateway accepted the delivery

@@ -10,9 +10,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the event log of one GitLab webhook, newest first, and finds its last gap. A gap arises
- * when GitLab disables a hook after four consecutive failures, because it neither sends nor logs
- * events while the hook is disabled.
+ * Reads the event log of one GitLab webhook, newest first, and finds the latest period that is
+ * missing from it (a gap). A gap arises when GitLab disables a hook after four consecutive
+ * failures, because it neither sends nor logs events while the hook is disabled.
  */
 final class GitLabEventLog {
   /** The largest page size that GitLab accepts for this list. */
@@ -30,7 +30,7 @@ final class GitLabEventLog {
   private int entriesRead;
   private int consecutiveFailures;
 
-  /** When the hook was known to be enabled again, after the failures that are being read. */
+  /** The time by which the hook was enabled again after the run of failures that is being read. */
   private Instant enabledAt;
 
   private @Nullable Gap gap;
@@ -64,8 +64,9 @@ final class GitLabEventLog {
   }
 
   /**
-   * Checks an entry for a gap, and returns whether to keep reading. Reading continues past {@link
-   * #since} during consecutive failures, because they may have begun earlier.
+   * Checks a log entry for a gap, and returns whether to read older entries. Reading stops at
+   * {@link #since}, except within a run of failures, which may have begun earlier and disabled the
+   * hook.
    */
   private boolean visit(GitLabDelivery delivery) {
     Instant at = delivery.deliveredAt();

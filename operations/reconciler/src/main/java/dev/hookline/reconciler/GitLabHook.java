@@ -16,14 +16,16 @@ import java.util.function.Consumer;
  *
  * @param name the hook's id
  * @param path the hook's path in GitLab's API
- * @param disabledUntil the end of its last backoff; the epoch if it has succeeded since
+ * @param disabledUntil until when GitLab last disabled the hook; the epoch if it has succeeded
+ *     since
  */
 record GitLabHook(
     String name, String path, Instant createdAt, boolean disabled, Instant disabledUntil) {
 
   /**
-   * Finds the hooks that deliver to the organisation. Each subgroup and each project costs a
-   * request, so they are searched only if the group has no hook and no project is named.
+   * Finds the hooks that deliver to the organisation: those of the group and of the named projects.
+   * If no project is named and the group has no hook, it searches all subgroups and unarchived
+   * projects, which costs a request each.
    *
    * @param problems receives a line for each inaccessible project
    */

@@ -25,7 +25,7 @@ public final class GitLabReconciler {
   /** How far a run overlaps the previous run, to allow for entries that are logged out of order. */
   private static final Duration OVERLAP = Duration.ofMinutes(5);
 
-  /** How long after an event its delivery may begin. */
+  /** The longest expected delay between an event and the start of its delivery. */
   private static final Duration DELIVERY_DELAY = Duration.ofSeconds(30);
 
   private final GitLabApi api;
@@ -39,8 +39,8 @@ public final class GitLabReconciler {
   /**
    * Prepares one run.
    *
-   * @param gateway sends a delivery and blocks until the gateway accepts it; returns false if the
-   *     gateway refuses the body
+   * @param gateway sends a delivery and waits for the response; returns false if the gateway
+   *     refuses the body
    */
   public GitLabReconciler(
       GitLabApi api, String org, ClickHouseClient writer, Predicate<OutgoingDelivery> gateway) {
@@ -54,7 +54,8 @@ public final class GitLabReconciler {
    * Finds missed deliveries and sends them.
    *
    * @param projects the projects whose own hooks are always checked
-   * @param job is awaited first, because a delivery that timed out may still be in Kafka
+   * @param job waits for events in flight before the comparison, because a delivery that timed out
+   *     for GitLab may still be in Kafka
    */
   public ReconcileResult run(List<String> projects, AcceptedEventsWait job)
       throws InterruptedException {
@@ -76,9 +77,9 @@ public final class GitLabReconciler {
   }
 
   /**
-   * Sends the missed deliveries of all events that a following import would cover. Once those are
-   * stored, the import skips their events. The import then cannot duplicate the work of a
-   * concurrent reconciler, which could only repeat a delivery under the same id.
+   * Sends the missed deliveries up to the cutoff. Call it before an import, so that the import
+   * finds these events stored and skips them. Otherwise the import and a concurrent reconciler
+   * could both send an event, under different ids.
    *
    * @param cutoff the import leaves out events from this time on
    * @throws ApiException if a hook's log cannot be read now, but may be later
@@ -91,7 +92,7 @@ public final class GitLabReconciler {
     }
   }
 
-  /** Sends a cheap request, which updates GitLab's time and throws if GitLab is down. */
+  /** Sends a cheap request, which updates {@link GitLabApi#now} and throws if GitLab is down. */
   private void ping() {
     api.get(api.group() + "?with_projects=false");
   }

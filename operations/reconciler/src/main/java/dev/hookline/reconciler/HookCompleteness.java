@@ -21,7 +21,7 @@ public record HookCompleteness(
     long redelivered,
     long expired) {
 
-  /** Reads all hooks that were ever reconciled. */
+  /** Reads the row of each hook that was ever reconciled. */
   public static List<HookCompleteness> read(ClickHouseClient clickHouse) {
     String sql =
         """
@@ -30,7 +30,6 @@ public record HookCompleteness(
     return clickHouse.list(Sql.of(sql), HookCompleteness.class);
   }
 
-  /** Formats the row as one line of text. */
   public String text() {
     String line =
         "%s hook %s of %s: complete from %s until %s, %s missing, %s redelivered"

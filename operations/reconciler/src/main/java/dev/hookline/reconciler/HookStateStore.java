@@ -36,7 +36,7 @@ final class HookStateStore {
     return hook;
   }
 
-  /** A delivery in a provider's list. */
+  /** A delivery as listed by GitHub's or GitLab's API. */
   interface Entry {
     String eventId();
 
@@ -51,9 +51,11 @@ final class HookStateStore {
   record Check(Instant from, Instant until, Instant completeUntil) {}
 
   /**
-   * Records the missed deliveries that have arrived since, and returns the last check. Returns
-   * empty if there is none, or if it ended before {@code keptFrom}, the oldest time that the
-   * provider still lists.
+   * Starts a run: marks the missed deliveries that have since arrived, and returns the last {@link
+   * Check}. Returns empty if there is none. If that check ended before {@code keptFrom}, it reports
+   * the unchecked period as a problem and also returns empty.
+   *
+   * @param keptFrom the oldest time for which the provider still lists deliveries
    */
   Optional<Check> resume(Instant keptFrom, Consumer<String> problems) {
     recordArrivals();
@@ -76,8 +78,8 @@ final class HookStateStore {
   }
 
   /**
-   * Passes the id of each event received since a time. An id may repeat, because the query omits
-   * FINAL so that the index can skip all older rows.
+   * Calls the consumer with the id of each event of this organisation and source that was received
+   * since the given time. An id may repeat, because the query omits {@code FINAL} for speed.
    */
   void forEachReceivedSince(Instant since, Consumer<String> eventIds) {
     String received =
@@ -100,8 +102,8 @@ final class HookStateStore {
   }
 
   /**
-   * Records the missed deliveries that have arrived, so that the views no longer search the events
-   * for them.
+   * Marks the missed deliveries that are now stored as {@code arrived}, so that {@code
+   * v_missed_deliveries} no longer has to search the events for them.
    */
   private void recordArrivals() {
     writer.execute(
@@ -115,7 +117,9 @@ final class HookStateStore {
                     WHERE org = {org:String} AND source = {source:String} AND hook = {hook:String} AND step = 'arrived')"""));
   }
 
-  /** Records that missed deliveries have reached a step: found, redelivered or arrived. */
+  /**
+   * Records the state of missed deliveries: {@code found}, {@code redelivered} or {@code arrived}.
+   */
   void add(String step, Collection<? extends Entry> deliveries) {
     StringJoiner rows = new StringJoiner("\n");
     for (Entry delivery : deliveries) {

@@ -14,14 +14,13 @@ import java.util.List;
 final class AuditProbe {
 
   /**
-   * Summarizes all stored audits in one row. Audits that timed out or had nothing to compare are
-   * ignored. A failure counts until a passed audit has covered its records, and a continuous audit
-   * clears only the failures of earlier continuous audits. A gap counts until a full audit has
-   * passed.
+   * Summarizes the stored audits in one row, ignoring those that timed out or had nothing to
+   * compare. A failed continuous audit counts until a later continuous one passes, and a failed
+   * manual audit until a manual one passes over the same records. If the continuous audits have
+   * skipped records, {@code gap} is true until a full audit passes.
    *
-   * <p>Audits are ordered by {@code started_at}, which is the only time that keeps increasing even
-   * if a clock was wrong. The other times are therefore taken from the newest audit rather than as
-   * a maximum.
+   * <p>The newest audit is found by {@code started_at}, because the other time columns can go
+   * backwards after a clock was wrong.
    */
   private static final String AUDITS =
       """

@@ -22,12 +22,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Reads the row counts, the free disk space, the application's progress and the latest audit. */
+/**
+ * Reads the row counts, the free disk space, the progress of the application (such as the delivery
+ * metrics) and the latest audit.
+ */
 final class ClickHouseProbe {
 
   /**
-   * The share of free disk space below which the status warns. The HooklineDiskNearlyFull alert
-   * uses the same limit.
+   * The share of free disk space below which {@code hookline status} warns. The
+   * HooklineDiskNearlyFull alert uses the same limit.
    */
   private static final double MIN_FREE_DISK_SHARE = 0.1;
 
@@ -132,8 +135,9 @@ final class ClickHouseProbe {
   }
 
   /**
-   * Returns a warning for each source that used to deliver events and now gets only 401, according
-   * to the gateway's refusal counts.
+   * Returns a warning for each source whose recent deliveries the gateway has all refused with 401,
+   * and whose last stored event is over an hour old. The number of such sources is added as a
+   * measurement.
    */
   private static List<Observation> unauthorizedSources(
       ClickHouseClient clickHouse, JsonNode gatewaySettings) {

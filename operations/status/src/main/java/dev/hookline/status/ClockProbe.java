@@ -27,14 +27,15 @@ import java.util.stream.Stream;
 final class ClockProbe {
 
   /**
-   * The largest tolerated difference between clocks. Beyond it, the ages in the status become
-   * misleading, because they combine times from two hosts.
+   * The largest tolerated difference between two hosts' clocks. A larger one would distort the ages
+   * that {@code hookline status} shows, such as the age of the last checkpoint.
    */
   private static final Duration MAX_DIFFERENCE = Duration.ofSeconds(30);
 
   /**
-   * The largest difference at which a gateway's clock is only a warning. A gateway accepts signed
-   * timestamps within 5 minutes, and the delivery itself uses up part of that time.
+   * If a gateway's clock is off by more than this, it is an error rather than a warning. The
+   * gateway refuses a signed timestamp that is 5 minutes off, and the delivery itself takes some of
+   * that time.
    */
   private static final Duration MAX_GATEWAY_DIFFERENCE = Duration.ofMinutes(4);
 
@@ -50,7 +51,10 @@ final class ClockProbe {
 
   private ClockProbe() {}
 
-  /** Compares the clocks of the components that the status shows as responding. */
+  /**
+   * Reads the clocks of the gateways, the JobManager, ClickHouse and the worker, and returns a
+   * concern for each wrong one. Components that are down are skipped.
+   */
   static List<Concern> check(
       Status status,
       List<GatewayReading> gateways,
@@ -113,7 +117,10 @@ final class ClockProbe {
     return Optional.of(Instant.ofEpochMilli(clickHouse.one(NOW, Long.class)));
   }
 
-  /** Returns one concern for each wrong clock, which may also be our own. */
+  /**
+   * Returns a problem for each clock, including the local one, that differs from the median by more
+   * than {@link #MAX_DIFFERENCE}.
+   */
   static List<Completeness> compare(List<ClockReading> others) {
     List<ClockReading> clocks =
         Stream.concat(Stream.of(OWN), others.stream())

@@ -26,7 +26,10 @@ record ClockReading(String host, boolean isGateway, Duration offset, Duration un
     return new ClockReading(host, isGateway, offset, half.plus(RESOLUTION));
   }
 
-  /** Returns whether the two clocks are certain to differ by more than the limit. */
+  /**
+   * Returns whether the two clocks are certain to differ by more than {@code limit}, allowing for
+   * the uncertainty of the readings.
+   */
   boolean differsFrom(ClockReading other, Duration limit) {
     Duration difference = offset.minus(other.offset).abs();
     return difference.compareTo(limit.plus(uncertainty).plus(other.uncertainty)) > 0;

@@ -62,14 +62,14 @@ public record Completeness(Level level, String title, String reason, @Nullable S
   private static final double STARTUP_SECONDS = 30;
 
   /**
-   * How far the audits may fall behind before the status warns. This is twice the maximum of the
-   * worker's audit.interval.
+   * How far the audits may fall behind before {@code hookline status} warns. This is twice the
+   * largest allowed value of the worker's {@code audit.interval} setting.
    */
   private static final double MAX_COMPLETE_AGE_SECONDS = 1_200;
 
   /**
-   * The largest lag that still counts as up to date. The job reads this many records in about a
-   * second.
+   * The largest Kafka consumer lag that still counts as up to date. The job reads this many records
+   * in about a second.
    */
   private static final double MAX_LAG_RECORDS = 1_000;
 
@@ -87,15 +87,15 @@ public record Completeness(Level level, String title, String reason, @Nullable S
     return warning(UNKNOWN, component + " did not respond in time. It may be slow or down.");
   }
 
-  /** Evaluates a status for all organisations. */
+  /** Judges from the probes' results whether the data of all organisations is complete. */
   public static Completeness of(Status status) {
     return of(status, ApplicationProgress.ALL_ORGANISATIONS);
   }
 
   /**
-   * Evaluates a status for one organisation, as a pure function. The level is good only if an audit
-   * has passed and the pipeline is working now. The application's progress in other organisations
-   * is ignored.
+   * Judges from the probes' results whether one organisation's data is complete. The level is
+   * {@code GOOD} only if an audit has passed and the pipeline is working now. Stale metrics of
+   * other organisations are ignored.
    */
   public static Completeness of(Status status, String org) {
     Completeness cause = evaluate(status, org);
@@ -166,7 +166,10 @@ public record Completeness(Level level, String title, String reason, @Nullable S
     return byProgress(status, org);
   }
 
-  /** Evaluates a status in which no stored data is known to be missing or wrong. */
+  /**
+   * Judges whether events are being received, processed and audited in time. It is called once no
+   * stored data is known to be missing or wrong.
+   */
   private static Completeness byProgress(Status status, String org) {
     if (Stream.of(GATEWAY, ADMIN).anyMatch(port -> !status.isUp(port) && !status.isUnknown(port))) {
       return bad(
@@ -300,7 +303,9 @@ public record Completeness(Level level, String title, String reason, @Nullable S
     return status.figures().getOrDefault(figure, 0.0);
   }
 
-  /** Returns an age in seconds; infinite if the figure is missing. */
+  /**
+   * Returns the value of a figure that is an age in seconds, or infinity if it was not measured.
+   */
   private static double age(Status status, Figure figure) {
     return status.figures().getOrDefault(figure, Double.POSITIVE_INFINITY);
   }

@@ -3,8 +3,8 @@ package dev.hookline.status;
 import java.util.Locale;
 
 /**
- * A component whose health a {@link Status} reports, in the order in which an event passes through
- * them.
+ * A component whose health a {@link Status} reports. The constants are in the order in which an
+ * event passes through the components.
  */
 public enum Component {
   /** The port that receives webhooks. */
@@ -16,7 +16,7 @@ public enum Component {
   OUTBOX,
   /** The JobManager's REST API. */
   FLINK,
-  /** The Flink job. It is up if all its tasks are running and ClickHouse accepts its blocks. */
+  /** The Flink job. It is up if all its tasks are running and ClickHouse accepts its inserts. */
   JOB,
   CLICKHOUSE,
   WORKER;

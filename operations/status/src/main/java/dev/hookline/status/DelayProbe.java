@@ -11,14 +11,17 @@ import java.util.Optional;
 public final class DelayProbe {
 
   /**
-   * How long an accepted event may wait for the job. It is below a minute to leave time for the
-   * insert that follows the job's commit, and for the web page's cache of the status.
+   * How long an accepted event may wait in Kafka before it is reported as delayed. It is below a
+   * minute to leave time for the insert into ClickHouse, and for the web page's cache to expire.
    */
   public static final Duration MAX_DELAY = Duration.ofSeconds(50);
 
   private DelayProbe() {}
 
-  /** Asks the worker for the delay, which the worker monitors continuously. */
+  /**
+   * Asks the worker whether accepted events have waited too long in Kafka. Returns an empty list if
+   * they have not.
+   */
   static List<Observation> askWorker(URI worker, Health health) {
     Optional<String> report = health.responds() ? Health.body(worker, "/delay") : Optional.empty();
     if (report.isEmpty()) {
@@ -28,7 +31,10 @@ public final class DelayProbe {
     return report.get().isEmpty() ? List.of() : List.of(new Delay(report.get()));
   }
 
-  /** Derives the delay from the Kafka lag in the status, for installations without a worker. */
+  /**
+   * Reports a delay if the job's Kafka lag has reached {@link #MAX_DELAY}. It is used if there is
+   * no worker to ask.
+   */
   static List<Observation> useLag(Status status) {
     Double seconds = status.figures().get(Figure.LAG_SECONDS);
     if (seconds == null) {

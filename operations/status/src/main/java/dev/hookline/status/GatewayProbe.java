@@ -21,8 +21,8 @@ import java.util.Optional;
 
 /**
  * Reports the gateways' response counts since their start, their settings, and their view of Kafka,
- * Redis and the outbox. The gateway components count as up if any gateway is ready. Each gateway
- * that is not ready is then reported as a separate concern.
+ * Redis and the outbox. If at least one gateway is ready, the gateway counts as up, and each one
+ * that is not ready is reported separately.
  */
 final class GatewayProbe {
 
@@ -77,8 +77,8 @@ final class GatewayProbe {
   }
 
   /**
-   * Returns the verdict for a gateway that is not ready. It is only a warning if another address of
-   * the same configured URL is ready, because addresses come and go during a rolling update.
+   * Describes the problem of a gateway that is not ready. It is only a warning if a ready gateway
+   * shares its configured host name, which is normal during a rolling update.
    */
   private Completeness notReady(GatewayReading gateway) {
     String title = "A gateway is not receiving";
@@ -108,8 +108,9 @@ final class GatewayProbe {
   }
 
   /**
-   * Returns the health of Kafka, the outbox and Redis as one gateway sees them. Readiness is only a
-   * fallback for Kafka's health, because a gateway with an outbox is ready even if Kafka is down.
+   * Returns the health of Kafka, the outbox and Redis as one gateway sees them. Kafka's health is
+   * inferred from the gateway's readiness only if the gauge for Kafka is absent, because a gateway
+   * with an outbox is ready even if Kafka is down.
    */
   private Map<Component, Health> stores(GatewayReading gateway) {
     String unreachable = name(gateway) + " cannot reach it";
@@ -135,8 +136,9 @@ final class GatewayProbe {
   }
 
   /**
-   * Reports deliveries that fail with 503 or because of a wrong clock. The readiness probe does not
-   * show these failures, because they may affect all gateways at once.
+   * Returns a concern if the gateway has recently answered deliveries with 503, and another if a
+   * Kafka broker refuses its events because their clocks differ. The gateway can still report
+   * itself as ready in both cases.
    */
   private List<Observation> failures(GatewayReading gateway) {
     List<Observation> found = new ArrayList<>();
@@ -213,8 +215,9 @@ final class GatewayProbe {
   }
 
   /**
-   * Returns the settings of one gateway, combined with the refusal counts of all gateways. It
-   * prefers a gateway that has rejected its settings file.
+   * Returns the settings of one gateway, combined with the refusal counts of all gateways. If a
+   * gateway has rejected its settings file as invalid, that gateway is chosen, so that the error is
+   * shown.
    */
   private Optional<JsonNode> mergeSettings() {
     List<JsonNode> all =

@@ -44,8 +44,9 @@ record GatewayReading(
   }
 
   /**
-   * Converts a reachability gauge into a health, or returns empty if the gauge is absent. The value
-   * 0 means unknown rather than down, because a timeout also causes it.
+   * Returns the health of Kafka, Redis or the outbox according to the gateway's gauge for it, or
+   * empty if the gauge is absent. The value 0 means unknown rather than down, because a timeout
+   * also causes it.
    */
   Optional<Health> gauge(GatewaySeries series, String problem) {
     return series.sumIn(metrics).map(value -> value > 0 ? Health.UP : Health.unknown(problem));

@@ -31,7 +31,6 @@ public record Health(State state, String problem) {
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
   private static final int MAX_BODY_CHARACTERS = 1_000;
 
-  /** The state of a component. */
   public enum State {
     UP,
     /** The component responds, but with an error. */
@@ -47,7 +46,6 @@ public record Health(State state, String problem) {
     }
   }
 
-  /** Returns whether the state is {@link State#UP}. */
   public boolean isUp() {
     return state == State.UP;
   }

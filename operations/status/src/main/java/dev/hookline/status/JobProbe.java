@@ -18,8 +18,8 @@ import java.util.stream.Collectors;
 final class JobProbe {
 
   /**
-   * The checkpoint age from which the job counts as not writing. Checkpoints are normally seconds
-   * apart.
+   * If the last checkpoint is at least this old, the job is reported as not writing rows.
+   * Checkpoints are normally seconds apart.
    */
   static final double MAX_CHECKPOINT_AGE_SECONDS = 60;
 
@@ -64,8 +64,9 @@ final class JobProbe {
   }
 
   /**
-   * Finds a job that Flink calls RUNNING although it completes no checkpoint, and so writes no row.
-   * That happens when two TaskManagers cannot reach each other, for example.
+   * Reports the job as not ready if it is RUNNING but has not completed a checkpoint for a minute,
+   * because rows are inserted only after a checkpoint. That happens when two TaskManagers cannot
+   * reach each other, for example.
    */
   static List<Observation> checkStall(Status status, Supplier<List<FlinkClient.Subtask>> tasks) {
     // A new JobManager knows no checkpoint until it has completed one.

@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Reports the unresolved {@link StoredLosses}. Its figures override those of the {@link
- * AuditProbe}.
+ * Reports rows that have vanished from ClickHouse, until the loss is repaired or accepted (see
+ * {@link StoredLosses}). Its measurements override those of the {@link AuditProbe}.
  */
 final class LossProbe {
 

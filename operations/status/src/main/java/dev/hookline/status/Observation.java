@@ -35,7 +35,7 @@ public sealed interface Observation {
 
   /**
    * A reason why events are missing even though every component may be up. The first fault
-   * determines the status's verdict.
+   * determines the overall {@link Completeness}.
    */
   record Fault(Completeness verdict) implements Listed {
     @Override
@@ -45,8 +45,9 @@ public sealed interface Observation {
   }
 
   /**
-   * A reason why the status is not good. Faults and outages take precedence over concerns. Among
-   * concerns, the most severe one wins, and the later one if they are equally severe.
+   * A problem that lowers the overall {@link Completeness}. Faults and outages take precedence over
+   * concerns. Among concerns, the most severe one wins, and the later one if they are equally
+   * severe.
    */
   record Concern(Completeness verdict) implements Listed {
     @Override
@@ -55,7 +56,7 @@ public sealed interface Observation {
     }
   }
 
-  /** A problem that does not change the verdict. */
+  /** A problem that does not change the overall {@link Completeness}. */
   record Warning(String text) implements Listed {}
 
   /** A warning that a source which used to deliver events now gets only 401. */

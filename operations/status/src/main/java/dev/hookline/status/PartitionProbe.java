@@ -20,13 +20,14 @@ import java.util.function.Supplier;
 
 /**
  * Finds stalled Kafka partitions, which have unread records but whose committed offset does not
- * advance although the job completes checkpoints. A job that is merely catching up is not affected,
+ * advance although the job completes checkpoints. A job that is merely catching up is not reported,
  * because its offsets advance however far behind it is.
  */
 public final class PartitionProbe {
 
   /**
-   * How long records may wait without progress. It is also the grace period after the job starts.
+   * How long a partition's unread records may wait, without its offset advancing, before it counts
+   * as stalled. No stall is reported for this long after the job starts.
    */
   public static final Duration STALL_TIMEOUT = Duration.ofMinutes(1);
 
@@ -49,8 +50,8 @@ public final class PartitionProbe {
   }
 
   /**
-   * Watches the offsets for a while if a record has waited too long. It is used if there is no
-   * worker.
+   * Finds stalled partitions by watching the committed offsets briefly, for installations without a
+   * worker. It does so only if the job's lag has reached {@link #STALL_TIMEOUT}.
    */
   static List<Observation> watch(KafkaConfig kafka, FlinkClient flink, Status status) {
     double lag = status.figures().getOrDefault(Figure.LAG_SECONDS, 0.0);
@@ -89,8 +90,8 @@ public final class PartitionProbe {
   }
 
   /**
-   * Returns whether the job can be expected to advance its offsets. If the job or ClickHouse is not
-   * up, the status already reports that, which is the more useful reason.
+   * Returns whether the job can be expected to advance its offsets: ClickHouse and the job are up,
+   * and the job has run for at least {@link #STALL_TIMEOUT}.
    */
   private static boolean shouldProgress(Status status) {
     double uptime = status.figures().getOrDefault(Figure.RUNNING_SECONDS, Double.MAX_VALUE);

@@ -28,7 +28,7 @@ public enum RecoveryState {
           SELECT {state:String}, greatest(now64(3), max(changed_at) + toIntervalMillisecond(1))
           FROM recovery_state SETTINGS async_insert = 0""");
 
-  /** Reads the state. The analyst's client is enough. */
+  /** Reads the stored state. The client may be that of the read-only analyst user. */
   public static RecoveryState read(ClickHouseClient clickHouse) {
     try {
       return clickHouse.strings(NEWEST).stream()

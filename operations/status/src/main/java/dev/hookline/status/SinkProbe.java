@@ -18,9 +18,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Finds blocks that ClickHouse keeps rejecting, and blocks that an operator has skipped. The job's
- * state does not reveal a rejected block, because Flink reports RUNNING while a sink retries and
- * between restarts.
+ * Finds blocks (batches of rows) that ClickHouse keeps rejecting, and blocks that an operator has
+ * skipped. The job's state does not reveal a rejected block, because Flink reports RUNNING while a
+ * sink retries and between restarts.
  */
 final class SinkProbe {
 
@@ -33,14 +33,15 @@ final class SinkProbe {
       "a materialized view may count rows twice or miss them: %s. See sink-clickhouse/docs/materialized-views.md, or replace the view with a derived table (docs/read/typed-tables.md#derived-tables)";
 
   /**
-   * The checkpoint age from which a retrying sink counts as blocked. Retries hold up checkpoints,
-   * but a shorter delay is harmless.
+   * A sink that is retrying an insert counts as blocked once the last checkpoint is this old.
+   * Retries hold up checkpoints, so a newer checkpoint means that they have only just begun.
    */
   private static final Duration MAX_CHECKPOINT_AGE = Duration.ofSeconds(5);
 
   /**
-   * How long a failure still counts even if a checkpoint has completed since. After a restart,
-   * checkpoints may complete before the job reaches the rejected rows again.
+   * For how long a failed insert marks the job as blocked even though a checkpoint has completed
+   * since. After a restart, checkpoints may complete before the job reaches the rejected rows
+   * again.
    */
   private static final Duration RECENT_FAILURE = Duration.ofSeconds(10);
 
@@ -55,7 +56,11 @@ final class SinkProbe {
     this.flink = flink;
   }
 
-  /** Reads the sinks' state. The status must already have the health of ClickHouse. */
+  /**
+   * Reports whether a sink is stuck on an insert, how many blocks were skipped, and which
+   * materialized views may count wrongly. {@code status} must already contain the results of {@link
+   * ClickHouseProbe}.
+   */
   List<Observation> read(Status status) {
     List<SubtaskMetric> metrics =
         flink.sinkMetrics(Set.of(RETRYING, SKIPPED, INEXACT_VIEWS)).value().orElse(List.of());

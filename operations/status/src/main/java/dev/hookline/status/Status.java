@@ -59,12 +59,18 @@ public final class Status {
     return Collections.unmodifiableMap(components);
   }
 
-  /** Returns the figures. A figure is missing if its component did not report it. */
+  /**
+   * Returns the measured values, such as the lag. A {@link Figure} is absent if its component did
+   * not report it.
+   */
   public Map<Figure, Double> figures() {
     return Collections.unmodifiableMap(figures);
   }
 
-  /** Returns the figures of the pipeline and of the application, sorted by label. */
+  /**
+   * Returns the measured values of the pipeline and of the application (such as the delivery
+   * metrics), sorted by name.
+   */
   public Map<String, Double> figuresByLabel() {
     Map<String, Double> all = new TreeMap<>();
     last(Application.class).map(Application::figures).ifPresent(all::putAll);
@@ -100,12 +106,18 @@ public final class Status {
     return last(JobState.class).map(JobState::name).orElse("unknown");
   }
 
-  /** Returns the resource id of the TaskManager that cannot write a block, or an empty string. */
+  /**
+   * Returns the resource id of the TaskManager whose insert ClickHouse keeps rejecting, or an empty
+   * string.
+   */
   public String blockedTaskManager() {
     return last(JobState.class).map(JobState::blockedTaskManager).orElse("");
   }
 
-  /** Returns the application's progress in processing what the job has written. */
+  /**
+   * Returns how far the application, such as the delivery metrics, has processed the rows that the
+   * job has written.
+   */
   public Snapshot application() {
     return last(Application.class).map(Application::progress).orElse(Snapshot.NONE);
   }
@@ -126,7 +138,10 @@ public final class Status {
     return last(WorkerTasks.class).map(WorkerTasks::json).orElse(MISSING).deepCopy();
   }
 
-  /** Returns one line for each source that used to deliver events and now gets only 401. */
+  /**
+   * Returns one line for each source that used to deliver events and whose deliveries the gateway
+   * now refuses with 401.
+   */
   public List<String> refusalWarnings() {
     return all(RefusalWarning.class).map(RefusalWarning::text).toList();
   }
@@ -153,8 +168,8 @@ public final class Status {
   }
 
   /**
-   * Returns the outages, and one line for whatever else needs an operator. If the data is missing
-   * or wrong, one of the lines says why.
+   * Returns one line for each problem that needs an operator, starting with the {@link #outages}.
+   * If data is missing or wrong, one of the lines says why.
    */
   public List<String> problems() {
     List<String> problems = new ArrayList<>(outages());

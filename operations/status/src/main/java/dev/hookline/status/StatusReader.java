@@ -54,12 +54,15 @@ public final class StatusReader {
     this.worker = worker;
   }
 
-  /** Queries every component. */
+  /** Probes the components, and returns their current state. */
   public Status read() {
     return read(APPLICATION);
   }
 
-  /** Like {@link #read()}, but uses the given application instead of the one on the class path. */
+  /**
+   * Like {@link #read()}, but with the given {@link ApplicationProgress} instead of the
+   * implementation on the class path.
+   */
   public Status read(ApplicationProgress application) {
     FlinkClient client = new FlinkClient(flink, FLINK_TIMEOUT);
     // Probe the job first and its sinks last, which gives Flink time to fetch the sinks' metrics.

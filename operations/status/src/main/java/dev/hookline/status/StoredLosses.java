@@ -38,7 +38,10 @@ public record StoredLosses(
           (SELECT max(name) FROM intact_backups) AS last_intact_backup
       FROM loss_checks FINAL""";
 
-  /** Reads the losses with one query of three small tables. The analyst's client is enough. */
+  /**
+   * Reads the recorded losses, which is cheap. The client may be that of the read-only analyst
+   * user.
+   */
   public static StoredLosses read(ClickHouseClient clickHouse) {
     try {
       return clickHouse.one(Sql.of(LOSSES), StoredLosses.class);

@@ -10,8 +10,8 @@ import java.util.Optional;
 
 /**
  * Warns about data that a power cut could lose, because it is neither replicated nor synced to
- * disk, and about Kafka replicas that are out of sync. There is no warning if the user may not read
- * the settings.
+ * disk, and about Kafka replicas that are out of sync. There is no warning if Hookline lacks the
+ * permission to read the table or topic settings.
  */
 final class SyncProbe {
 
@@ -47,8 +47,8 @@ final class SyncProbe {
   }
 
   /**
-   * Returns a warning for each broker that is out of sync. The log must already have read its end
-   * offsets.
+   * Returns a warning for each broker that is out of sync. The caller must already have read the
+   * end offsets through {@code log}.
    */
   static List<String> checkReplicas(WebhookLog log, String topic) {
     return log.brokersOutOfSync().stream()

@@ -33,7 +33,10 @@ final class TableProbe {
 
   private TableProbe() {}
 
-  /** Reads the state of the tables. Without a worker, none of them is known to be up to date. */
+  /**
+   * Reports the typed and derived tables that are broken or lagging. Only the worker knows their
+   * progress, so without a worker no table is known to be up to date.
+   */
   static List<Observation> read(ClickHouseClient clickHouse, Optional<URI> worker) {
     try {
       String progress = worker.flatMap(address -> Health.body(address, "/tables")).orElse("[]");

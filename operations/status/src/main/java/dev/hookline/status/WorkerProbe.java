@@ -25,7 +25,6 @@ public final class WorkerProbe {
 
   private final URI worker;
 
-  /** Creates a probe of the worker's HTTP port. */
   public WorkerProbe(URI worker) {
     this.worker = worker;
   }
@@ -49,8 +48,9 @@ public final class WorkerProbe {
   }
 
   /**
-   * Queries the worker. Values about Kafka and the outbox that the status already has take
-   * precedence over the worker's.
+   * Reads the worker's health, its tasks and the outbox's backlog. If {@code status} already
+   * contains the outbox's health or a lag measured at Kafka, the worker's view does not override
+   * them.
    */
   List<Observation> read(Status status) {
     Health health = Health.ofHttp(worker, "/readyz");

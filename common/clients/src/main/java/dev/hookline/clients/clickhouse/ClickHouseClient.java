@@ -34,8 +34,9 @@ import org.apache.hc.core5.http.io.entity.StringEntity;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client of ClickHouse's HTTP interface, used by everything except the Flink sink. Methods do not
- * retry, and throw {@link ClickHouseException} unless they get a complete result. Thread-safe.
+ * A client of ClickHouse's HTTP interface, used by everything except the Flink sink. It does not
+ * retry. A failed request or an incomplete result causes a {@link ClickHouseException}.
+ * Thread-safe.
  */
 public final class ClickHouseClient {
 
@@ -99,22 +100,22 @@ public final class ClickHouseClient {
     this.timeout = timeout;
   }
 
-  /** Returns a client of the same user with another timeout for one statement. */
+  /** Returns a copy of this client in which each statement has the given timeout. */
   public ClickHouseClient withTimeout(Duration timeout) {
     return new ClickHouseClient(
         url, user, password, database, timeout, commonSettings, hasServerTimeout);
   }
 
   /**
-   * Returns a client whose timeout the server enforces too. Without that, a statement keeps running
-   * after the client has given up, and overlaps with its retry.
+   * Returns a copy that sends its timeout as {@code max_execution_time}. Otherwise a statement can
+   * keep running after the client has given up, and overlap with its retry.
    */
   public ClickHouseClient withServerTimeout() {
     return new ClickHouseClient(
         url, user, password, database, timeout, commonSettings, /* hasServerTimeout= */ true);
   }
 
-  /** Returns a client of the same user that sends these query settings with every statement. */
+  /** Returns a copy of this client that sends these query settings with every statement. */
   public ClickHouseClient withSettings(Map<String, String> settings) {
     return new ClickHouseClient(
         url, user, password, database, timeout, Map.copyOf(settings), hasServerTimeout);
@@ -124,14 +125,13 @@ public final class ClickHouseClient {
     return url;
   }
 
-  /** Returns the default database. */
   public String database() {
     return database;
   }
 
   /**
-   * Runs one statement, and returns its result for the caller to close. The server streams a result
-   * over 4 MiB. If the statement then fails, reading the result throws an IOException.
+   * Runs one statement, and returns its result as a stream that the caller closes. If the statement
+   * fails after the server has begun to send, reading the stream throws an IOException.
    *
    * @param format the output format, unless the statement has a FORMAT clause
    */
@@ -151,7 +151,7 @@ public final class ClickHouseClient {
     return text(Sql.of(sql), format);
   }
 
-  /** Runs one statement whose result fits into memory. */
+  /** Runs one statement, and returns its whole result as text in the given output format. */
   public String text(Sql sql, String format) {
     try (InputStream result = run(sql, format)) {
       return new String(result.readAllBytes(), UTF_8);
@@ -163,7 +163,7 @@ public final class ClickHouseClient {
   /**
    * Inserts rows, and returns once they are stored.
    *
-   * @param table its name, and optionally a list of columns in parentheses
+   * @param table the table's name, optionally followed by a list of columns in parentheses
    */
   public void insert(String table, String format, byte[] rows) {
     Map<String, String> settings =
@@ -180,11 +180,10 @@ public final class ClickHouseClient {
    *
    * <p>Columns map to record components by name, such as {@code repo_id} to {@code repoId}. An
    * array becomes a List, a map a Map, a named tuple a record, and a time an Instant. A UInt64
-   * keeps its bits in a long. NULL, nan and inf are null. Invalid UTF-8 becomes U+FFFD.
+   * keeps its bits in a long. NULL, NaN and infinity become null. Invalid UTF-8 becomes U+FFFD.
    *
    * @param type a record; or, for a single column, the type of its values
-   * @throws IllegalStateException if a column or a component has no counterpart, or a value does
-   *     not fit its component
+   * @throws IllegalStateException if the columns' names or values do not match {@code type}
    */
   public <T> List<T> list(Sql sql, Class<T> type) {
     List<T> rows = new ArrayList<>();
@@ -202,7 +201,7 @@ public final class ClickHouseClient {
     return list(sql, String.class);
   }
 
-  /** Like {@link #list}, for a result of any size. It passes each row as it arrives. */
+  /** Like {@link #list}, but passes each row to the reader as it arrives, to save memory. */
   public <T> void forEach(Sql sql, Class<T> type, Consumer<T> reader) {
     readJsonRows(
         post(sql, "JSONEachRow", RowMapper.settings(type)),
@@ -227,8 +226,9 @@ public final class ClickHouseClient {
   }
 
   /**
-   * Runs a SELECT for an interactive user, with a timeout that the server enforces. The result is
-   * limited to {@link #MAX_ROWS} rows and 4 MiB. At most four such queries run at a time.
+   * Runs a SELECT for an interactive user, with a timeout that the server enforces. Fails if the
+   * result exceeds {@link #MAX_ROWS} rows or 4 MiB. Further calls wait while this client is running
+   * four such queries.
    *
    * @return an object with {@code meta} (the columns) and {@code data} (an object for each row)
    */
@@ -313,8 +313,8 @@ public final class ClickHouseClient {
   }
 
   /**
-   * Fails if fewer rows arrived than the response's summary header counts. On a full disk, the
-   * server sends only the part of the result that it kept in memory, but with status 200.
+   * Fails if fewer rows arrived than the {@code X-ClickHouse-Summary} header reports. A server
+   * whose disk is full sends a truncated result with status 200.
    */
   private void requireAllRows(Http.StreamedResponse response, long rows) throws IOException {
     String summary = response.headers().getOrDefault("x-clickhouse-summary", "{}");

@@ -13,7 +13,7 @@ import java.util.Optional;
  * @param database the database with Hookline's tables
  * @param auditorPassword needed only by a process that reads payloads
  * @param writerPassword needed only by a process that writes
- * @param queryTimeout how long one query of the analyst or the auditor may take
+ * @param queryTimeout how long one query of {@link #analyst()} or {@link #auditor()} may take
  */
 public record ClickHouseConfig(
     @Setting(example = "http://127.0.0.1:8123") URI url,
@@ -25,23 +25,23 @@ public record ClickHouseConfig(
 
   public static final String DEFAULT_DATABASE = "hookline";
 
-  /** The user of the worker and of the commands that write. */
+  /** The ClickHouse user with which the worker and the commands write. */
   public static final String WRITER = "hookline_writer";
 
-  /** The read-only user who sees payloads. */
+  /** The read-only ClickHouse user who may read webhook payloads. */
   public static final String AUDITOR = "hookline_auditor";
 
-  /** The read-only user who sees no payloads. */
+  /** The read-only ClickHouse user who may not read webhook payloads. */
   public static final String ANALYST = "hookline_analyst";
 
-  /** Creates a read-only client that sees no payloads. */
+  /** Creates a read-only client that may not read webhook payloads. */
   public ClickHouseClient analyst() {
     return new ClickHouseClient(url, ANALYST, analystPassword.reveal(), database, queryTimeout);
   }
 
   /**
-   * Creates a client that also reads payloads. Falls back to the analyst if the auditor's password
-   * is not set.
+   * Creates a read-only client that may read webhook payloads. Returns {@link #analyst()} instead
+   * if {@code auditorPassword} is not set.
    */
   public ClickHouseClient auditor() {
     return auditorPassword
@@ -51,7 +51,7 @@ public record ClickHouseConfig(
         .orElseGet(this::analyst);
   }
 
-  /** Creates a client that may write, if its password is set. */
+  /** Creates a client that may write; empty if {@code writerPassword} is not set. */
   public Optional<ClickHouseClient> writer() {
     return writerPassword.map(
         password ->

@@ -10,8 +10,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Thrown if a statement has no result, because ClickHouse is unreachable, timed out, or rejected
- * the statement. The error codes are those of ClickHouse's {@code ErrorCodes.cpp}.
+ * Thrown if a ClickHouse statement fails, for example because the server is unreachable or rejects
+ * it. The error codes are defined in ClickHouse's {@code ErrorCodes.cpp}.
  */
 public final class ClickHouseException extends HooklineException {
 
@@ -46,7 +46,7 @@ public final class ClickHouseException extends HooklineException {
     this.code = code;
   }
 
-  /** Creates the exception for an error response, whose body starts with {@code error}. */
+  /** Creates the exception for an HTTP error response. {@code error} is the start of its body. */
   static ClickHouseException ofResponse(
       URI url, String user, Http.StreamedResponse response, String error) {
     if (PROXY_STATUSES.contains(response.status())
@@ -76,7 +76,9 @@ public final class ClickHouseException extends HooklineException {
     return rejected;
   }
 
-  /** Returns the error code with which the server rejected the statement, or else 0. */
+  /**
+   * Returns ClickHouse's error code, or 0 if the statement was not {@link #isRejected rejected}.
+   */
   public int code() {
     return code;
   }

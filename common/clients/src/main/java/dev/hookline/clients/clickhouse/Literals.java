@@ -7,8 +7,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Formats values as SQL literals, for DDL and for the digests of rows. A query binds its values
- * with {@code Sql.bind} instead.
+ * Formats values as SQL literals, for SQL that cannot take query parameters, such as DDL.
+ * Elsewhere, prefer {@link Sql#bind}.
  */
 public final class Literals {
 
@@ -17,7 +17,7 @@ public final class Literals {
       DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss.SSS").withZone(ZoneOffset.UTC);
 
   /**
-   * An SQL expression for NULL that also overwrites the string in a nullable column. A plain NULL
+   * An SQL expression that sets a nullable string to NULL and also erases its bytes. A plain NULL
    * in a mutation or in {@code if} only sets the null flag, so {@code assumeNotNull} could still
    * read the old string.
    */
@@ -25,7 +25,7 @@ public final class Literals {
 
   private Literals() {}
 
-  /** Returns the literal of a string, unsigned number, time, list or null. */
+  /** Returns the SQL literal of a string, number, time, list or null. A long counts as unsigned. */
   public static String of(@Nullable Object value) {
     if (value instanceof String text) {
       return "'" + text.replace("\\", "\\\\").replace("'", "\\'") + "'";

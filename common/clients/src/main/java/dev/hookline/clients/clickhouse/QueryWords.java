@@ -28,9 +28,9 @@ public final class QueryWords {
   private QueryWords() {}
 
   /**
-   * Returns the words in a query and, recursively, in the definitions of the views that it names.
-   * The result is a superset of the tables that the query reads. A qualified name is also included
-   * as {@code database.table}.
+   * Returns all words of a query, and of the definitions of the views that it uses directly or
+   * indirectly. The names of the tables that the query reads are among these words. A qualified
+   * name is also included as {@code database.table}.
    */
   public static Set<String> of(String sql, ClickHouseClient clickHouse) {
     Set<String> words = new HashSet<>();

@@ -9,13 +9,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Runs the operations that need different SQL on replicated tables than on a single server. All
- * clients must use the same replica. Table names are passed without quotes, and refer to the
- * client's database.
+ * Runs operations, such as deleting rows, whose SQL depends on whether a table is replicated. Table
+ * names are passed without quotes, and refer to the client's database. The client's URL must always
+ * lead to the same replica, so it must not be a load balancer that alternates between replicas.
  */
 public final class Replicas {
 
-  /** The maximum number of row hashes per mutation, so that they fit into a 128 KiB parameter. */
+  /** The maximum number of row hashes in one DELETE, to stay within 128 KiB per parameter. */
   private static final int MAX_HASHES = 3_000;
 
   private static final Duration INSERT_TIMEOUT = Duration.ofMinutes(1);
@@ -42,7 +42,8 @@ public final class Replicas {
   }
 
   /**
-   * Creates an empty table on this server only, whose partitions can be attached to {@code table}.
+   * Creates an empty, non-replicated table with the structure of {@code table}, so that its
+   * partitions can later be attached to {@code table}.
    */
   public static void createLocalTable(ClickHouseClient writer, String name, String table) {
     String engine = engine(writer, table);
@@ -79,9 +80,9 @@ public final class Replicas {
   }
 
   /**
-   * Deletes the rows that match a condition, by first selecting their hashes on this server and
-   * then deleting by hash. Each replica runs a mutation on its own, so the mutation itself must not
-   * read another table.
+   * Deletes the rows that match a condition in two steps: it selects their hashes on this server,
+   * and then deletes by hash. The condition is kept out of the mutation, because each replica would
+   * evaluate it separately, and it may read tables that differ between replicas.
    *
    * @param partitionId the only partition to change; empty for all
    * @param label a text by which to recognise the mutations in {@code system.mutations}
@@ -113,9 +114,9 @@ public final class Replicas {
   }
 
   /**
-   * Waits for the inserts that are now running into the given tables. A replicated table assigns a
-   * block number before the block becomes visible, so a running insert can still add a block below
-   * the highest number that a reader has seen.
+   * Waits until the inserts that are now running into the given tables have ended. Call it before
+   * using {@code _block_number} to track progress: in a replicated table, a running insert can
+   * still add a block with a lower number than a block that is already visible.
    *
    * @throws HooklineException after one minute
    */
@@ -135,8 +136,8 @@ public final class Replicas {
   }
 
   /**
-   * Returns an SQL expression that hashes all stored columns of a row. The columns are converted to
-   * text first, because the hash of a NULL is NULL.
+   * Returns an SQL expression that hashes a row's columns, except for MATERIALIZED, ALIAS and
+   * EPHEMERAL columns. The values are converted to text first, because the hash of a NULL is NULL.
    */
   private static String rowHash(ClickHouseClient client, String table) {
     Sql columns =

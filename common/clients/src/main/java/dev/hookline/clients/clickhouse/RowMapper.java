@@ -64,7 +64,7 @@ final class RowMapper {
     }
   }
 
-  /** Returns the query settings with which the server writes rows for {@code type}. */
+  /** Returns the output format settings for a query whose rows are mapped to {@code type}. */
   static Map<String, String> settings(Class<?> type) {
     // Strings keep the default time format, because the setting also affects toString(tuple(time)).
     // A row hash that is selected here must equal the hash that a mutation computes.

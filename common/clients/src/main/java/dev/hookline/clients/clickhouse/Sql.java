@@ -25,8 +25,8 @@ import org.apache.hc.client5.http.entity.mime.MultipartEntityBuilder;
  * <p>ClickHouse rejects a value of more than {@link #MAX_VALUE_LENGTH} bytes, so bind a long list
  * in batches.
  *
- * @param parameters each value as a field of the format TabSeparated, which is how ClickHouse
- *     parses a parameter
+ * @param parameters the values by name, escaped as in the TabSeparated format, which ClickHouse
+ *     expects for parameters
  */
 public record Sql(String text, Map<String, String> parameters) {
 
@@ -37,13 +37,12 @@ public record Sql(String text, Map<String, String> parameters) {
     parameters = Map.copyOf(parameters);
   }
 
-  /** Returns a statement with no parameters bound yet. */
   public static Sql of(String text) {
     return new Sql(text, Map.of());
   }
 
   /**
-   * Returns this statement with a value for the placeholder <code>{name:Type}</code>.
+   * Returns a copy with a value bound to the placeholder <code>{name:Type}</code>.
    *
    * @param value a String, Number, Boolean, UUID or LocalDate; an Instant for {@code DateTime64(3,
    *     'UTC')}; or a Collection of such values for an {@code Array}
@@ -55,7 +54,7 @@ public record Sql(String text, Map<String, String> parameters) {
     return new Sql(text, bound);
   }
 
-  /** Returns this statement with all these values, each as in {@link #bind(String, Object)}. */
+  /** Returns a copy with each entry of the map bound as by {@link #bind(String, Object)}. */
   public Sql bindAll(Map<String, ?> values) {
     Sql bound = this;
     for (Map.Entry<String, ?> value : values.entrySet()) {
@@ -77,8 +76,8 @@ public record Sql(String text, Map<String, String> parameters) {
   }
 
   /**
-   * Returns the URL-encoded length of a parameter, which is an upper bound on its size in bytes
-   * after escaping.
+   * Returns the URL-encoded length of a value. Use it to keep a batch of values within {@link
+   * #MAX_VALUE_LENGTH}, because escaping never makes a value longer than URL encoding does.
    */
   public static int encodedLength(String parameter) {
     return URLEncoder.encode(parameter, StandardCharsets.UTF_8).length();

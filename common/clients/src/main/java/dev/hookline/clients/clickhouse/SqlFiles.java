@@ -62,7 +62,7 @@ public record SqlFiles(Class<?> owner, String directory) {
   }
 
   /**
-   * Reads a file.
+   * Returns the text of one SQL file.
    *
    * @param file relative to the directory
    * @throws IllegalStateException if there is no such file

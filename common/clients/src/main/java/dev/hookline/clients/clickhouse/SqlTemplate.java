@@ -6,7 +6,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Replaces the placeholders {@code ${name}} in SQL files. Immutable: each method returns a copy.
+ * Replaces the placeholders {@code ${name}} in SQL files. Immutable: binding a placeholder returns
+ * a copy.
  */
 public final class SqlTemplate {
 

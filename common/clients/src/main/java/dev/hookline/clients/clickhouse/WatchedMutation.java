@@ -9,8 +9,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Runs a mutation, and stops waiting if it makes no progress. That happens after an insert has
- * missed its quorum: a replica then waits for the insert's part forever, and reports no error.
+ * Runs a ClickHouse mutation, and stops waiting for it if it stalls. A mutation can stall after an
+ * insert has failed to reach {@code insert_quorum}: a replica then waits forever for that insert's
+ * part, and reports no error.
  */
 public final class WatchedMutation {
   private static final String MERGES =
@@ -26,9 +27,10 @@ public final class WatchedMutation {
   /**
    * Runs a synchronous mutation of {@code table}.
    *
-   * @param maxIdle how long to wait while this server merges or mutates no part of the table. Each
-   *     second of work extends the limit by a second, because another replica may be slower.
-   * @throws HooklineException if the limit is exceeded; the mutation is not cancelled
+   * @param maxIdle how long to wait in total while this server is not merging or mutating the
+   *     table. Each second in which it is doing so adds a second, because another replica may need
+   *     longer for the same work.
+   * @throws HooklineException if that time is used up; the mutation is not cancelled
    */
   public static void run(ClickHouseClient writer, String table, Sql mutation, Duration maxIdle) {
     FutureTask<Void> statement = new FutureTask<>(() -> writer.execute(mutation), null);

@@ -18,14 +18,14 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * A client of the REST API of a cluster in application mode (Flink 2.2, "REST API"). The cluster
- * has one job. Thread-safe.
+ * A client of the REST API of a Flink 2.2 cluster in application mode, which runs exactly one job.
+ * Thread-safe.
  */
 public final class FlinkClient {
 
   private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(10);
 
-  /** Keeps the request line within Flink's 4,096 characters, given ids of up to 120 each. */
+  /** Keeps a URL within Flink's limit of 4,096 characters, if a metric id has at most 120. */
   private static final int MAX_METRICS_PER_REQUEST = 25;
 
   private static final Pattern SINK = Pattern.compile(": (Writer|Committer)");
@@ -36,7 +36,7 @@ public final class FlinkClient {
    * Creates a client of the leader and any standby JobManagers.
    *
    * @param urls such as {@code http://127.0.0.1:8082}
-   * @param timeout of each request
+   * @param timeout the timeout of each request
    */
   public FlinkClient(Urls urls, Duration timeout) {
     this.jobManagers = new JobManagers(urls, timeout);
@@ -56,7 +56,7 @@ public final class FlinkClient {
    * The id and state of the cluster's job.
    *
    * @param id 32 hex digits
-   * @param state Flink's name, such as {@code RUNNING}, {@code RESTARTING}, {@code INITIALIZING}
+   * @param state Flink's job status, such as {@code RUNNING} or {@code RESTARTING}
    * @param allTasksRunning whether all its tasks are running, which a checkpoint needs
    */
   public record Job(String id, String state, boolean allTasksRunning) {}
@@ -72,7 +72,7 @@ public final class FlinkClient {
   public record Checkpoints(long completed, Map<Long, String> statuses, boolean restored) {}
 
   /**
-   * The number of completed checkpoints since a leader submitted the job.
+   * The number of checkpoints completed since the current leader submitted the job.
    *
    * @param submittedAt the job's start time in epoch milliseconds, which identifies the submission
    */
@@ -91,7 +91,7 @@ public final class FlinkClient {
    * One task of the job.
    *
    * @param subtask the subtask's index, from 0
-   * @param state Flink's name, such as {@code RUNNING} or {@code INITIALIZING}
+   * @param state Flink's execution state, such as {@code RUNNING} or {@code INITIALIZING}
    * @param taskManager the resource id of its TaskManager; empty while it is not deployed
    */
   public record Subtask(int subtask, String state, String taskManager) {}
@@ -108,7 +108,7 @@ public final class FlinkClient {
     T run() throws IOException;
   }
 
-  /** Turns an I/O error into a result without a value. */
+  /** Runs a call. If it throws an IOException, returns its message as the result's reason. */
   private static <T> FlinkResult<T> attempt(Call<T> call) {
     try {
       return FlinkResult.of(call.run());
@@ -117,12 +117,11 @@ public final class FlinkClient {
     }
   }
 
-  /** Returns the address of a JobManager that reaches the leader, or else any address. */
+  /** Returns the URL of a JobManager that responds, or any configured URL if none does. */
   public URI respondingUrl() {
     return jobManagers.responding();
   }
 
-  /** Returns the job, in any state. */
   public FlinkResult<Job> job() {
     return attempt(this::newestJob);
   }
@@ -148,7 +147,10 @@ public final class FlinkClient {
     return new Job(newest.path("jid").asText(), state, state.equals("RUNNING") && allTasksRunning);
   }
 
-  /** Returns the job if all its tasks are running, or else its state and why as the reason. */
+  /**
+   * Returns the job if all its tasks are running. Otherwise the result has no value, and its reason
+   * gives the job's state and, if known, the cause.
+   */
   public FlinkResult<Job> runningJob() {
     return attempt(
         () -> {
@@ -162,8 +164,8 @@ public final class FlinkClient {
   }
 
   /**
-   * Explains why the job is not running. For a stopped job, it ignores the listed failures, because
-   * the job had recovered from them.
+   * Returns the cause of the job's state, as a suffix for a message: the request that stopped the
+   * job, or else its latest failure. Empty if neither is known.
    */
   private String whyNotRunning(Job job) {
     return switch (job.state()) {
@@ -172,7 +174,6 @@ public final class FlinkClient {
     };
   }
 
-  /** Returns the counts and states of the job's checkpoints. */
   public FlinkResult<Checkpoints> checkpoints() {
     return attempt(
         () -> {
@@ -197,7 +198,6 @@ public final class FlinkClient {
         });
   }
 
-  /** Returns the latest completed checkpoint. */
   public FlinkResult<CompletedCheckpoint> latestCheckpoint() {
     return attempt(
         () -> {
@@ -240,15 +240,15 @@ public final class FlinkClient {
         });
   }
 
-  /** Returns how long the source has been running since its last start. */
+  /** Returns how long the job's Kafka source has been running since its last start. */
   public FlinkResult<Duration> sourceUptime() {
     return attempt(
         () -> Duration.ofMillis(Math.max(0, get(jobPath()).at("/vertices/0/duration").asLong())));
   }
 
   /**
-   * Returns the sum of an operator's metric over its subtasks. The value dates from the previous
-   * request, because Flink refreshes its metrics only after a request.
+   * Returns the sum of an operator's metric over its subtasks. Flink refreshes its metrics only
+   * after a request, so the value is as old as the previous request.
    */
   public FlinkResult<Long> sumOfMetric(String metric) {
     return attempt(
@@ -290,8 +290,8 @@ public final class FlinkClient {
   }
 
   /**
-   * Returns the named metrics of all sinks. The values date from the previous request, because
-   * Flink refreshes its metrics only after a request.
+   * Returns the named metrics of all sinks. Flink refreshes its metrics only after a request, so
+   * the values are as old as the previous request.
    */
   public FlinkResult<List<SubtaskMetric>> sinkMetrics(Set<String> names) {
     return attempt(
@@ -308,7 +308,7 @@ public final class FlinkClient {
         });
   }
 
-  /** Reads the named metrics of one vertex. A metric's id has the form subtask.group.name. */
+  /** Reads the named metrics of one vertex, whose ids are {@code subtask.group.name}. */
   private List<SubtaskMetric> metrics(String vertex, Set<String> names) throws IOException {
     String path = vertex + "/metrics";
     List<String> ids =

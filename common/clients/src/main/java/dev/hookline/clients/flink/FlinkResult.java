@@ -16,7 +16,7 @@ import java.util.function.Supplier;
  */
 public record FlinkResult<T>(Optional<T> value, String reason) {
 
-  /** Matches the time for which Flink's REST API caches a response (web.refresh-interval). */
+  /** Equals our {@code web.refresh-interval}, for which Flink's REST API caches a response. */
   private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
   public static <T> FlinkResult<T> of(T value) {
@@ -34,12 +34,15 @@ public record FlinkResult<T>(Optional<T> value, String reason) {
         : none("the current value is " + value.get());
   }
 
-  /** Returns the value, or throws with the reason. */
+  /** Returns the value, or throws an exception whose message is {@link #reason}. */
   public T orElseThrow() throws IOException {
     return value.orElseThrow(() -> new IOException(reason));
   }
 
-  /** Polls every 200 ms until there is a value, and at least once. Returns the last result. */
+  /**
+   * Repeats a request every 200 ms until it returns a value or the timeout has passed, and returns
+   * the last result. The request runs at least once.
+   */
   public static <T> FlinkResult<T> await(Duration timeout, Supplier<FlinkResult<T>> request) {
     long deadline = System.nanoTime() + timeout.toNanos();
     FlinkResult<T> result = request.get();

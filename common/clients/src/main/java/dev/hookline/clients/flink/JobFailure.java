@@ -11,7 +11,7 @@ import java.time.Instant;
  */
 public record JobFailure(Instant at, String cause, String taskManager) {
 
-  /** Long enough for the sink's error about a failed block, which ends with instructions. */
+  /** Large enough not to cut off the advice at the end of the ClickHouse sink's error messages. */
   private static final int MAX_CAUSE_LENGTH = 3000;
 
   /** Reads an entry of Flink's exception history. */

@@ -53,7 +53,6 @@ final class JobManagers {
   private final Urls urls;
   private final Duration timeout;
 
-  /** Creates a client whose timeout applies to each request. */
   JobManagers(Urls urls, Duration timeout) {
     this.urls = urls;
     this.timeout = timeout;
@@ -63,7 +62,10 @@ final class JobManagers {
     return urls;
   }
 
-  /** Returns a JobManager that can reach the leader now, or else the last that responded. */
+  /**
+   * Returns the URL of a JobManager that responds. If none does, returns the one that responded
+   * last, or else the first one. A single URL is returned without a request.
+   */
   URI responding() {
     try {
       return urls.all().size() == 1 ? preferred() : hedge("/overview").from();
@@ -77,8 +79,8 @@ final class JobManagers {
   }
 
   /**
-   * Sends a POST to a single JobManager. It is not hedged, because a request may take effect even
-   * if it gets no response.
+   * Sends a POST to a single JobManager. Unlike a GET, it is not repeated at the other JobManagers,
+   * because it may have taken effect even without a response.
    */
   JsonNode post(String path, String json) throws IOException {
     return send(preferred(), path, json).body();

@@ -22,7 +22,7 @@ public record SavepointOutcome(State state, String text) {
     UNKNOWN
   }
 
-  /** Parses Flink's description of a completed operation. */
+  /** Parses the {@code operation} field of Flink's response about a finished savepoint request. */
   static SavepointOutcome of(JsonNode operation) {
     if (operation.path("location").isTextual()) {
       return new SavepointOutcome(State.STOPPED, operation.path("location").asText());

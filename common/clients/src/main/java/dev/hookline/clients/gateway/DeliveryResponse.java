@@ -8,7 +8,7 @@ package dev.hookline.clients.gateway;
  */
 public record DeliveryResponse(int status, String body) {
 
-  /** Returns whether there was no response, so that it is unknown if the delivery was received. */
+  /** Returns whether no response arrived. The gateway may still have accepted the delivery. */
   public boolean isMissing() {
     return status == 0;
   }

@@ -66,7 +66,9 @@ public record OutgoingDelivery(
         json.getBytes(StandardCharsets.UTF_8));
   }
 
-  /** Returns the identity that the gateway gives to this delivery. */
+  /**
+   * Returns the deduplication key (organisation, source, event id) that the gateway will assign.
+   */
   public EventIdentity identity() {
     return new EventIdentity(org, source(), provider.eventId(webhook()));
   }

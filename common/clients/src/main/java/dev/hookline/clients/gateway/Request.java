@@ -12,14 +12,12 @@ import java.util.Map;
  */
 public record Request(String path, Map<String, String> headers, byte[] body, int times) {
 
-  /** Returns a copy with this header set. */
   public Request with(String header, String value) {
     Map<String, String> changed = new LinkedHashMap<>(headers);
     changed.put(header, value);
     return new Request(path, changed, body, times);
   }
 
-  /** Returns a copy without this header. */
   public Request without(String header) {
     Map<String, String> changed = new LinkedHashMap<>(headers);
     changed.remove(header);

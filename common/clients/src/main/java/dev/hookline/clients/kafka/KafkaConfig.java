@@ -31,7 +31,7 @@ public record KafkaConfig(
   /** The timeout of one request to a broker. */
   static final int REQUEST_TIMEOUT_MILLIS = 10_000;
 
-  /** The timeout of one call, with its retries. */
+  /** The timeout of one call to a Kafka client, including the client's retries. */
   static final int CALL_TIMEOUT_MILLIS = 60_000;
 
   /**
@@ -40,7 +40,6 @@ public record KafkaConfig(
    */
   private static final int CONNECT_TIMEOUT_MILLIS = 2_000;
 
-  /** Validates the prefix. */
   public KafkaConfig {
     prefix.ifPresent(KafkaPrefix::validate);
   }
@@ -70,7 +69,7 @@ public record KafkaConfig(
     return settings;
   }
 
-  /** Returns {@link #access} with timeouts: 10 s for a request, and a minute with its retries. */
+  /** Returns {@link #access} plus timeouts: 10 s per request, and 60 s per call with retries. */
   public Map<String, Object> clientSettings() {
     Map<String, Object> settings = access();
     settings.put(CommonClientConfigs.REQUEST_TIMEOUT_MS_CONFIG, REQUEST_TIMEOUT_MILLIS);

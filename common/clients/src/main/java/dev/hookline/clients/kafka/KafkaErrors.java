@@ -7,7 +7,7 @@ import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.TimeoutException;
 
-/** Wraps the errors of Kafka's clients in messages with the brokers' address and advice. */
+/** Converts Kafka's exceptions to user messages that name the brokers and say what to do. */
 public final class KafkaErrors {
 
   private static final String CHECK_SETTINGS =
@@ -39,9 +39,9 @@ public final class KafkaErrors {
   }
 
   /**
-   * Describes a failed request.
+   * Creates the exception for a failed Kafka request.
    *
-   * @param operation as in an ACL, such as {@code Create on the topic webhook-events}
+   * @param operation what was attempted, such as {@code Create on the topic webhook-events}
    */
   static HooklineException of(String servers, String operation, Throwable cause) {
     String advice = "see docs/install/servers.md#kafka";

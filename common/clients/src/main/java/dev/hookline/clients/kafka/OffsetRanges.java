@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
  */
 public record OffsetRanges(String topicId, Map<Integer, Range> ranges) {
 
-  /** The SQL equivalent of {@link #isTopic} for a row. Bind {@link #parameters} with it. */
+  /** {@link #isTopic} as an SQL condition on {@code topic_id}. It needs {@link #parameters}. */
   public static final String IS_TOPIC_SQL =
       "({topic_id:String} = '' OR topic_id IN ('', {topic_id:String}))";
 
@@ -44,7 +44,6 @@ public record OffsetRanges(String topicId, Map<Integer, Range> ranges) {
     }
   }
 
-  /** Copies the ranges, sorted by partition. */
   public OffsetRanges {
     ranges = Collections.unmodifiableMap(new TreeMap<>(ranges));
   }
@@ -54,7 +53,7 @@ public record OffsetRanges(String topicId, Map<Integer, Range> ranges) {
     this("", ranges);
   }
 
-  /** Returns whether a row's topic_id matches this topic. An empty id matches every topic. */
+  /** Returns whether {@code id} equals this topic's id, or either of the two is empty (unknown). */
   public boolean isTopic(String id) {
     return topicId.isEmpty() || id.isEmpty() || id.equals(topicId);
   }
@@ -65,7 +64,7 @@ public record OffsetRanges(String topicId, Map<Integer, Range> ranges) {
     return range != null && range.contains(offset);
   }
 
-  /** Returns the end of each partition's range. */
+  /** Returns the exclusive end offset of each partition's range. */
   public Map<Integer, Long> ends() {
     Map<Integer, Long> ends = new TreeMap<>();
     ranges.forEach((partition, range) -> ends.put(partition, range.to()));
@@ -96,8 +95,8 @@ public record OffsetRanges(String topicId, Map<Integer, Range> ranges) {
   }
 
   /**
-   * Returns the SQL condition that a row's topic_id, kafka_partition and kafka_offset are in the
-   * ranges. Bind {@link #parameters}.
+   * Returns an SQL condition that selects the rows whose Kafka record is within these ranges. The
+   * query must bind {@link #parameters}.
    */
   public String containsSql() {
     String inRange = "kafka_offset >= {from_%1$s:Int64} AND kafka_offset < {to_%1$s:Int64}";
@@ -105,15 +104,15 @@ public record OffsetRanges(String topicId, Map<Integer, Range> ranges) {
   }
 
   /**
-   * Returns the SQL condition that a row of this topic is after the range of its partition, or has
-   * no range. Bind {@link #parameters}.
+   * Returns an SQL condition that selects this topic's rows whose Kafka offset is past the range of
+   * their partition, or whose partition has no range. The query must bind {@link #parameters}.
    */
   public String beyondSql() {
     String beforeEnd = "kafka_offset < {to_%1$s:Int64}";
     return "(%s AND NOT %s)".formatted(IS_TOPIC_SQL, inAnyPartition(beforeEnd));
   }
 
-  /** Returns the values for the placeholders of the SQL conditions. */
+  /** Returns the query parameters that {@link #containsSql} and the other SQL conditions need. */
   public Map<String, Object> parameters() {
     Map<String, Object> values = new HashMap<>();
     values.put("topic_id", topicId);

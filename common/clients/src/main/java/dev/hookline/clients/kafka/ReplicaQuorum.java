@@ -38,7 +38,7 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 final class ReplicaQuorum {
 
   /**
-   * What the brokers have answered.
+   * The end offsets and the metadata that a quorum of brokers has reported.
    *
    * @param ends the end offset of each partition, which is above every record that was acknowledged
    *     before the read
@@ -64,7 +64,7 @@ final class ReplicaQuorum {
   private final int minInSync;
 
   /**
-   * Prepares a read.
+   * Creates a reader of one topic's end offsets.
    *
    * @param settings the Kafka client properties, whose {@code default.api.timeout.ms} bounds the
    *     wait
@@ -77,7 +77,8 @@ final class ReplicaQuorum {
   }
 
   /**
-   * Asks all running replicas at once, and returns as soon as enough have answered.
+   * Asks all running brokers with a replica for the end offsets, in parallel. Returns as soon as a
+   * quorum of each partition's replicas has answered.
    *
    * @throws HooklineException if too few answer
    */
@@ -112,7 +113,9 @@ final class ReplicaQuorum {
     return new Answer(ends, metadata);
   }
 
-  /** Returns the brokers that hold a replica. An offline broker is an empty node with an id. */
+  /**
+   * Returns the brokers that hold a replica. For an offline broker, {@link Node#isEmpty} is true.
+   */
   static Stream<Node> replicas(List<PartitionInfo> partitions) {
     return partitions.stream().flatMap(partition -> Stream.of(partition.replicas())).distinct();
   }

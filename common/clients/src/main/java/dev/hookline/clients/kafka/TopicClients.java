@@ -89,9 +89,9 @@ final class TopicClients implements AutoCloseable {
   }
 
   /**
-   * Replaces the clients if the set of offline brokers has changed. A broker that the cluster has
-   * fenced may still answer, and a client would keep it as its group coordinator, which reports old
-   * committed offsets.
+   * Recreates the Kafka clients without the offline brokers, if the set of offline brokers has
+   * changed. A broker that the cluster considers offline may still answer clients. An existing
+   * client would keep using it as its group coordinator, and read stale committed offsets.
    *
    * @param metadata the combined metadata of several brokers; a broker is avoided if any of them
    *     reports it as offline

@@ -29,9 +29,9 @@ import org.apache.kafka.common.errors.TopicExistsException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates the Kafka topics that are missing, and corrects topic settings that would break the
- * guarantees. It never changes the number of partitions: a key would move to another partition, and
- * duplicates of an event would no longer be read in order.
+ * Creates the Kafka topics that are missing, and corrects topic settings that Hookline depends on,
+ * such as the retention. It never changes the number of partitions, because an event and its
+ * duplicate could then land in different partitions and be read out of order.
  */
 public final class TopicSetup {
 
@@ -66,7 +66,7 @@ public final class TopicSetup {
   }
 
   /**
-   * Creates and corrects the topics.
+   * Creates the missing topics, and corrects the settings of the existing ones.
    *
    * @param sync whether a topic with one replica syncs each record before it is acknowledged
    * @return what was done, one line each; empty if nothing changed
@@ -136,8 +136,8 @@ public final class TopicSetup {
   }
 
   /**
-   * Returns the warning that Kafka refused the limit on the age of record timestamps. That is not
-   * an error, because a managed Kafka may not allow the setting.
+   * Returns the warning for a Kafka that refuses to set {@code message.timestamp.before.max.ms}.
+   * The refusal is not an error, because a managed Kafka may forbid this setting.
    */
   private String withoutTimestampLimit(HooklineException refusal) {
     return "cannot set %s of topic %s to %d, so it accepts events from a gateway whose clock is days behind: %s"
@@ -146,11 +146,12 @@ public final class TopicSetup {
   }
 
   /**
-   * Creates a topic with three replicas, and retries with fewer until the controller accepts. The
-   * controller decides because it counts all registered brokers. A client sees only the running
-   * brokers, so a topic created during a broker's restart would lack a replica.
+   * Creates a topic with three replicas, or with two or one if Kafka rejects the replication
+   * factor. It does not count the brokers itself, because a client does not see a broker that is
+   * restarting, and the topic would then get too few replicas.
    *
-   * @return empty when another process has just created the topic
+   * @return a line that describes the new topic; empty when another process has just created the
+   *     topic
    */
   private Optional<String> create(String topic, int maxRecordBytes, Map<String, String> further) {
     for (int replicas = REPLICAS; ; replicas--) {
@@ -177,11 +178,13 @@ public final class TopicSetup {
   }
 
   /**
-   * Returns the settings of a new topic, which are also the limits for an existing topic.
+   * Returns the settings of a new topic. {@link #corrections} checks an existing topic against
+   * them.
    *
    * <p>With three replicas two must acknowledge a record. With two replicas, one acknowledgement is
    * enough: if both had to, the gateway would return 503 to everything whenever either broker
-   * restarts. With one replica, the broker syncs each record to its disk before it acknowledges it.
+   * restarts. With one replica and {@code sync} set, the broker syncs each record to its disk
+   * before it acknowledges it.
    */
   static Map<String, String> settings(int replicas, int maxRecordBytes, boolean sync) {
     Map<String, String> settings =
@@ -200,7 +203,8 @@ public final class TopicSetup {
   }
 
   /**
-   * Finds the topic settings that are outside their bounds. Stricter values are kept.
+   * Finds the settings of an existing topic that must be changed. A value that exceeds the
+   * requirement, such as a longer retention, is kept.
    *
    * @param actual the topic's settings, with the broker's defaults
    * @param bounds the result of {@link #settings}
@@ -260,7 +264,10 @@ public final class TopicSetup {
     return report;
   }
 
-  /** Sets an existing topic's limit on the age of record timestamps, unless it is stricter. */
+  /**
+   * Lowers an existing topic's {@code message.timestamp.before.max.ms} to 23 hours, unless it is
+   * already that low. Returns a line that reports the change or Kafka's refusal, if any.
+   */
   private List<String> limitTimestamps(ConfigResource topic, String actual) {
     if (!actual.isEmpty() && Long.parseLong(actual) <= Topics.TIMESTAMP_BEFORE_MAX_MS) {
       return List.of();
@@ -272,7 +279,7 @@ public final class TopicSetup {
     }
   }
 
-  /** Changes settings, and returns one line for each. */
+  /** Changes a topic's settings, and returns a line of the report for each change. */
   private List<String> alter(ConfigResource topic, Map<String, String> settings) {
     List<AlterConfigOp> changes = new ArrayList<>();
     List<String> report = new ArrayList<>();

@@ -32,8 +32,8 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.TopicConfig;
 
 /**
- * Reads the Kafka topic of webhook events and the job's committed offsets. Every method throws
- * {@link HooklineException} when Kafka does not respond. Not thread-safe.
+ * Reads the Kafka topic of webhook events and the Flink job's committed offsets. A failed request
+ * to Kafka throws {@link HooklineException}. Not thread-safe.
  */
 public final class WebhookLog implements AutoCloseable {
 
@@ -45,7 +45,7 @@ public final class WebhookLog implements AutoCloseable {
 
   private static final Duration POLL_TIMEOUT = Duration.ofMillis(500);
 
-  /** The lag from which {@link #expiryOf} reports when unread records will be deleted. */
+  /** The minimum lag at which {@link #expiryOf} returns a time. */
   private static final Duration EXPIRY_WARNING_AGE = Duration.ofDays(1);
 
   private final String servers;
@@ -97,16 +97,14 @@ public final class WebhookLog implements AutoCloseable {
   }
 
   /**
-   * Returns the ids of the brokers that were out of sync at the last quorum read of the offsets.
+   * Returns the ids of the brokers whose replicas were out of sync when {@link #now}, {@link #lag}
+   * or a similar method last read the end offsets. Empty before the first such read.
    */
   public List<Integer> brokersOutOfSync() {
     return brokersOutOfSync;
   }
 
-  /**
-   * Returns the topic's current offset ranges, from each partition's first record at or after a
-   * time.
-   */
+  /** Like {@link #now}, but each range starts at the first record at or after {@code time}. */
   public OffsetRanges since(Instant time) {
     OffsetRanges current = now();
     Map<Integer, OffsetAndTimestamp> firstRecords =
@@ -121,7 +119,7 @@ public final class WebhookLog implements AutoCloseable {
     return new OffsetRanges(current.topicId(), ranges);
   }
 
-  /** Returns the names, by topic id, of the webhook topics that have a different prefix. */
+  /** Returns other installations' webhook topics in this Kafka cluster, as names by topic id. */
   public Map<String, String> otherTopics() {
     return clients.topics().stream()
         .filter(
@@ -135,7 +133,7 @@ public final class WebhookLog implements AutoCloseable {
         request(() -> consumer().committed(partitions())), OffsetAndMetadata::offset);
   }
 
-  /** Returns whether the topic exists, and the job has committed one of its records. */
+  /** Returns whether the topic exists and the job has committed an offset above 0 for it. */
   public boolean jobHasReadRecords() {
     return !request(() -> consumer().partitionsFor(topic)).isEmpty()
         && committed().values().stream().anyMatch(offset -> offset > 0);
@@ -187,7 +185,7 @@ public final class WebhookLog implements AutoCloseable {
         : Optional.of(Instant.now().minus(lag.age()).plusMillis(retention));
   }
 
-  /** Measures how far the job is behind. */
+  /** Measures how far the job's committed offsets are behind the end of the topic. */
   public Lag lag() {
     Map<Integer, OffsetRanges.Range> ranges = ranges();
     Map<Integer, Long> committed = committed();
@@ -234,7 +232,6 @@ public final class WebhookLog implements AutoCloseable {
     }
   }
 
-  /** Converts a consumer record, such as from {@link #read}, to a {@link WireRecord}. */
   public static WireRecord toWireRecord(ConsumerRecord<byte[], byte[]> record) {
     Map<String, byte[]> headers = new LinkedHashMap<>();
     record.headers().forEach(header -> headers.put(header.key(), header.value()));

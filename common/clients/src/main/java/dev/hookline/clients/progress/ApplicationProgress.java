@@ -11,17 +11,20 @@ import java.util.Set;
 
 /**
  * Reports how far an application on top of the pipeline, such as the delivery metrics, has
- * processed the rows that the job wrote. The status and the alert rules use it.
+ * processed the rows that the job wrote. {@code hookline status} and the alert rules use it.
  *
  * <p>The default methods describe a pipeline without an application, where data is complete once
- * the job has written it. All methods work with the read-only analyst's client.
+ * the job has written it. An implementation must need no more privileges than the read-only {@code
+ * hookline_analyst} user has.
  */
 public interface ApplicationProgress {
 
   /** The value of an {@code org} argument that selects all organisations. */
   String ALL_ORGANISATIONS = "";
 
-  /** Returns the implementation on the class path, or else the defaults. */
+  /**
+   * Returns the implementation on the class path, or else one that has only the default methods.
+   */
   static ApplicationProgress load() {
     return ServiceLoader.load(ApplicationProgress.class)
         .findFirst()
@@ -33,15 +36,15 @@ public interface ApplicationProgress {
     return Snapshot.NONE;
   }
 
-  /** Returns the snapshot that a status reports while ClickHouse does not respond. */
+  /** Returns the snapshot to use instead of {@link #read} while ClickHouse does not respond. */
   default Snapshot unavailable() {
     return Snapshot.NONE;
   }
 
   /**
-   * Guards a query against seeing only a part of an update. Call it before the query, and run the
-   * returned check before using the rows. Both throw an {@link UpdateInProgressException} if the
-   * query has to be repeated.
+   * Detects whether a query overlaps with an update of the application's tables. Call this method
+   * before the query, and run the returned check after it. Either step throws an {@link
+   * UpdateInProgressException} if the query has to be repeated.
    *
    * @param tables includes the names of all tables that the query reads
    */
@@ -49,13 +52,13 @@ public interface ApplicationProgress {
     return () -> {};
   }
 
-  /** The progress at one moment. */
+  /** The application's progress at one moment. */
   interface Snapshot {
 
     /** A snapshot with no pending work and nothing to report. */
     Snapshot NONE = new Snapshot() {};
 
-    /** Returns when the snapshot was read, on the clock that {@link #pendingWork} uses. */
+    /** Returns when the snapshot was read. The time can be passed to {@link #pendingWork}. */
     default Instant readAt() {
       return Instant.EPOCH;
     }
@@ -89,15 +92,18 @@ public interface ApplicationProgress {
     }
 
     /**
-     * Returns a sentence for each lag and each failure.
+     * Returns warnings, one sentence each, if the application is lagging or its work has failed.
      *
-     * @param withErrors whether to include the errors, which may name people
+     * @param withErrors whether to include the error messages, which may contain personal data
      */
     default List<String> warnings(String org, boolean withErrors) {
       return List.of();
     }
 
-    /** Returns the numbers that the application adds to the status, by label. */
+    /**
+     * Returns the application's figures for the status report by name, such as {@code
+     * failed_scopes}.
+     */
     default Map<String, Double> figures() {
       return Map.of();
     }

@@ -13,12 +13,13 @@ import java.util.Map;
  *
  * <ol>
  *   <li>The source has committed the offsets, so a completed checkpoint contains the records.
- *   <li>Two more checkpoints complete. The first barrier may have been in flight already. The
- *       second follows every record through every operator, and the sink holds it back until the
- *       rows of the previous checkpoint are written.
+ *   <li>Two more checkpoints have completed. One is not enough, because it may have started before
+ *       step 1 ended. The barrier of the second follows the records through every operator, and the
+ *       sink holds that barrier back until the rows of the previous checkpoint are written.
  * </ol>
  *
- * <p>It never queries the rows, because a lost row must fail the audit instead of delaying it.
+ * <p>It does not look for the rows in ClickHouse, because an audit would then wait for a lost row
+ * instead of reporting it.
  */
 public final class CatchUp {
 
@@ -64,7 +65,10 @@ public final class CatchUp {
     return "waiting for " + waitingFor + ": " + detail;
   }
 
-  /** Returns the time since the first of the two checkpoints, once the job has caught up. */
+  /**
+   * Returns the time since {@link #poll} saw the first checkpoint complete after the job had
+   * committed the offsets. Call it only once the job has caught up.
+   */
   public Duration sinceFirstCheckpoint() {
     return Duration.ofNanos(sleeper.nanoTime() - firstCheckpointNanos);
   }

@@ -7,8 +7,8 @@ import dev.hookline.clients.flink.FlinkClient.CheckpointCount;
  * Thread-safe.
  *
  * <p>Flink's own count can go backwards: each new leader counts from 0, a deposed leader may answer
- * once more, and a standby answers from its own cache. So the total includes only increases within
- * one submission of the job.
+ * once more, and a standby answers from its own cache. So a reading is only compared with earlier
+ * readings that have the same job start time.
  */
 final class CheckpointTally {
 

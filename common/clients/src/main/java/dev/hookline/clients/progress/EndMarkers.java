@@ -23,9 +23,10 @@ public final class EndMarkers<T> {
   private final Deque<Marker<T>> markers = new ArrayDeque<>();
 
   /**
-   * Records the end offsets at a time. If 256 markers exist, the newest is replaced.
+   * Adds a marker, which is a time with the topic's end offsets at that time. If there are 256
+   * markers already, the new one replaces the newest.
    *
-   * @param time every event that was accepted before it must be in {@code log}
+   * @param time a time such that {@code log} contains every event that was accepted earlier
    */
   public void add(T time, OffsetRanges log) {
     markers.removeIf(old -> !isContinuedBy(old.log(), log));
@@ -44,8 +45,8 @@ public final class EndMarkers<T> {
   }
 
   /**
-   * Removes the markers that a consumer at these offsets has reached, and returns the time of the
-   * newest removed marker.
+   * Returns the latest recorded time whose end offsets a consumer at these offsets has reached, and
+   * removes the markers up to that time. Empty if the consumer has reached no marker.
    */
   public Optional<T> removeReachedBy(Map<Integer, Long> offsets) {
     Optional<T> newest = Optional.empty();
@@ -55,7 +56,7 @@ public final class EndMarkers<T> {
     return newest;
   }
 
-  /** Returns the ranges of the oldest marker that has not been reached. */
+  /** Returns the oldest recorded offsets that the consumer has not reached yet. */
   public Optional<OffsetRanges> oldest() {
     return Optional.ofNullable(markers.peekFirst()).map(Marker::log);
   }

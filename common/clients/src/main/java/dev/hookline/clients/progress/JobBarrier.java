@@ -11,13 +11,17 @@ import java.util.function.Consumer;
 
 /**
  * Waits until the Flink job has written all records that are in Kafka at the time of the call. The
- * job writes an event's objects before the event's row, so after the wait every object that was
- * stored before it also has its event.
+ * job writes the objects of an event, such as a pull request, before the event's own row. After the
+ * wait, the event's row exists for every object that was stored before the call.
  */
 @FunctionalInterface
 public interface JobBarrier {
 
-  /** Returns empty once the job has caught up, or after a timeout what it was waiting for. */
+  /**
+   * Waits for the job to catch up.
+   *
+   * @return empty on success; after a timeout, a text that says what was still pending
+   */
   Optional<String> await() throws InterruptedException;
 
   /** Returns a barrier that polls a {@link CatchUp}, and reports the lag to {@code progress}. */
@@ -26,7 +30,7 @@ public interface JobBarrier {
     return of(connections.kafka(), connections.flink(), timeout, sleeper, progress);
   }
 
-  /** Returns such a polling barrier for a caller that has no ClickHouse client. */
+  /** Returns a barrier that polls a {@link CatchUp}, for a caller without {@link Connections}. */
   static JobBarrier of(
       KafkaConfig kafka,
       FlinkClient flink,

@@ -10,7 +10,6 @@ import dev.hookline.clients.HooklineException;
 public final class UpdateInProgressException extends HooklineException {
   private static final long serialVersionUID = 1L;
 
-  /** Creates an exception whose message says what is being updated. */
   public UpdateInProgressException(String message) {
     super(ExitCode.ERROR, message, null);
   }

@@ -36,8 +36,9 @@ public final class AlertmanagerProvider extends BearerTokenProvider {
   }
 
   /**
-   * Identifies a notification by its status and body. A body without a status is accepted with the
-   * type {@code unknown}, because the sender would not retry after a 400.
+   * Identifies a notification by a hash of its {@code status} field and its body. A body without a
+   * status is accepted with the type {@code unknown}, because the sender would not retry after a
+   * 400.
    */
   @Override
   public Identification identify(Delivery delivery, ContentType contentType) {

@@ -20,7 +20,7 @@ import java.util.Optional;
 public final class ApiProvider extends BearerTokenProvider {
   public static final String NAME = "api";
 
-  /** The event types of the API, each of which has its own {@linkplain #path URL}. */
+  /** The event types that Hookline's own API accepts. Each has its own {@linkplain #path URL}. */
   public static final List<String> EVENT_TYPES =
       List.of(ReportReader.DEPLOYMENT, ReportReader.INCIDENT);
 

@@ -13,8 +13,8 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Reads a deployment or incident report that was sent to the API, and fills in the defaults. The
- * gateway has already validated the report.
+ * Reads a deployment or incident report that was sent to Hookline's HTTP API, and fills in the
+ * defaults. The gateway has already validated the report.
  */
 final class ReportReader {
   static final String DEPLOYMENT = "deployment";
@@ -27,8 +27,8 @@ final class ReportReader {
   private ReportReader() {}
 
   /**
-   * Returns a report's event time, which for an incident is its resolution, or its opening if it is
-   * unresolved.
+   * Returns a report's event time. For a deployment that is {@code at}. For an incident it is
+   * {@code resolved_at}, or {@code opened_at} if the incident is unresolved.
    */
   static Optional<Instant> time(String eventType, Fields fields) {
     return eventType.equals(INCIDENT)
@@ -91,10 +91,9 @@ final class ReportReader {
   }
 
   /**
-   * Returns the origin that orders reports with the same id: a report with the status {@code void}
-   * always wins, and otherwise the report received last. The times in the body cannot order
-   * reports, because a correction may move them back. A retry of an old report does not win,
-   * because the job drops it as a duplicate.
+   * Returns the {@link Origin} whose version decides between reports of the same deployment or
+   * incident. A report with the status {@code void} always wins, and otherwise the one received
+   * last. The times in the body are not used, because a correction may set an earlier time.
    *
    * @param winsTie whether this report wins against another that was received in the same
    *     millisecond

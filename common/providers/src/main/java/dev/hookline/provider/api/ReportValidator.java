@@ -24,9 +24,9 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
- * Validates a deployment or incident report that was sent to the API. The validation is strict
- * because, unlike a third party that sends webhooks, the caller can fix its request. A null counts
- * as absent. An empty string is an error, because it usually comes from an unset variable.
+ * Validates a deployment or incident report that was sent to Hookline's HTTP API. The validation is
+ * strict because, unlike a third party that sends webhooks, the caller can fix its request. A null
+ * counts as absent. An empty string is an error, because it usually comes from an unset variable.
  */
 final class ReportValidator {
   private static final int MAX_BODY_BYTES = 32 * 1024;
@@ -93,7 +93,7 @@ final class ReportValidator {
 
   private ReportValidator() {}
 
-  /** Returns the names of the fields of all event types. */
+  /** Returns the names of the JSON fields that a deployment or incident report may contain. */
   static List<String> fieldNames() {
     return FIELDS.values().stream().flatMap(List::stream).map(Field::name).distinct().toList();
   }

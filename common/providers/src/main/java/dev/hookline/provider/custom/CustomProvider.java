@@ -93,9 +93,9 @@ public class CustomProvider implements Provider {
   }
 
   /**
-   * Returns whether gzip bodies are accepted. They are not if the signed text has a value after the
-   * body, because bytes could then be moved between the body and that value without invalidating
-   * the signature.
+   * Returns whether gzip bodies are accepted. They are refused if the signature covers an id or
+   * timestamp after the body, because an attacker could then move bytes between the two without
+   * invalidating the signature.
    */
   public boolean acceptsGzip() {
     return !signedText.hasValueAfterBody();
@@ -119,8 +119,8 @@ public class CustomProvider implements Provider {
   }
 
   /**
-   * Returns the minimum length of the signing key in bytes. A base64 secret that decodes to fewer
-   * bytes is taken to be a password, not a key.
+   * Returns the minimum length of the signing key in bytes: 16 if the secret is configured as
+   * base64, and otherwise 1.
    */
   protected int minKeyBytes() {
     return description.key() == SourceDescription.KeyFormat.BASE64 ? 16 : 1;
@@ -225,8 +225,8 @@ public class CustomProvider implements Provider {
   }
 
   /**
-   * Reads the event id. CloudEvents allows any text as an id, so a CloudEvent's id that is not a
-   * valid label is replaced by its hash.
+   * Reads the event id. A CloudEvent's id may be any text, so it is replaced by its hash if it is
+   * too long or contains characters that Hookline's ids do not allow.
    */
   private Optional<String> readId(RequestHeaders headers, Fields fields) {
     return id.read(headers, fields)
@@ -238,20 +238,20 @@ public class CustomProvider implements Provider {
   }
 
   /**
-   * Identifies an element of a batch. If its id or type is unusable, the default is used instead of
-   * refusing the batch, and a missing id is marked with {@link CustomSources#MISSING_ID}.
+   * Identifies one event of a batch, and never refuses it. Without a usable type, it gets the type
+   * {@code event}. Without a usable id, it is identified by a hash; see {@link
+   * CustomSources#MISSING_ID}.
    */
   public Identification.Identified identifyElement(RequestHeaders headers, byte[] element) {
     return identify(headers, element, fields(ContentType.JSON, element));
   }
 
   /**
-   * Identifies a stored record again, after the source's description has been corrected. The
-   * request's HTTP headers are not stored, so a type or time that comes from a header is left
-   * unchanged. Only the first part of the id may come from a header, and its value is then taken
-   * from the old id, or from the first part of the old id.
+   * Returns the record with its id, type and time computed again, after the source's description
+   * has been corrected. HTTP headers are not stored, so values that come from a header are taken
+   * from the old record.
    *
-   * @return empty if the description needs any other header, or if the body lacks the id
+   * @return empty if the body lacks the id, or if a part of the id other than the first is a header
    */
   public Optional<WebhookRecord> reidentify(WebhookRecord record) {
     if (id.parts().stream().skip(1).anyMatch(Selector::isHeader)) {
@@ -316,9 +316,9 @@ public class CustomProvider implements Provider {
   }
 
   /**
-   * Returns the path of the event type's field, or empty if the type is in a header. If the
-   * description has no type, the path is the empty string, which matches no field, so that the
-   * sender does not have to name a type.
+   * Returns the path of the body field with the event type, or an empty {@code Optional} if the
+   * type is in a header. For a source without event types, the path is the empty string, which
+   * matches no field.
    */
   @Override
   public Optional<String> eventTypeField() {

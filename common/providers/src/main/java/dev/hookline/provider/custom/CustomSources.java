@@ -19,8 +19,8 @@ public final class CustomSources {
   public static final String PREFIX = "custom-";
 
   /**
-   * The delivery id of a batch's element that lacks the configured id, and is therefore identified
-   * by its hash. All other events of a custom source have an empty delivery id.
+   * The value stored as the delivery id if an event in a batch lacks its configured id field, and
+   * is identified by a hash instead. All other events of a custom source have an empty delivery id.
    */
   public static final String MISSING_ID = "missing-id";
 
@@ -37,11 +37,11 @@ public final class CustomSources {
   }
 
   /**
-   * Returns the effective description of a source that the user has configured. This is normally
-   * the user's description. If that sets only {@code redact}, the result is the shipped description
-   * with the user's {@code redact} list.
+   * Returns the description to use for a custom source. That is {@code written}, the user's own,
+   * unless it sets only {@code redact}. In that case it is the built-in description of the same
+   * source, with the user's {@code redact} list.
    *
-   * @throws SettingException with the key, if the result would be incomplete or invalid
+   * @throws SettingException if the result would be incomplete or invalid
    */
   public static SourceDescription resolve(String source, SourceDescription written) {
     if (written.signature().isPresent()) {

@@ -12,10 +12,11 @@ import java.util.stream.Collectors;
 record IdSelector(List<Selector> parts) {
 
   /**
-   * Returns the event id. An id with one part is that part's value, and an id with several parts is
-   * their escaped values joined by colons.
+   * Returns the event id. If it is configured with several parts, their values are escaped and
+   * joined by colons.
    *
-   * @return empty if the first value is absent; an empty string if a value is not usable
+   * @return an empty {@code Optional} if the first part is absent; the empty string if a part is
+   *     unusable, such as a JSON object
    */
   Optional<String> read(RequestHeaders headers, Fields fields) {
     return join(
@@ -25,8 +26,8 @@ record IdSelector(List<Selector> parts) {
   }
 
   /**
-   * Returns whether the request also has all the optional parts of the id, which are those after
-   * the first.
+   * Returns whether the request contains every part of the id after the first. These parts are
+   * optional.
    */
   boolean isComplete(RequestHeaders headers, Fields fields) {
     return parts.stream().skip(1).allMatch(part -> part.read(headers, () -> fields).isPresent());

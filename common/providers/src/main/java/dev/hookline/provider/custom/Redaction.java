@@ -13,11 +13,12 @@ import java.util.regex.Pattern;
 
 /**
  * Removes a source's {@code redact} paths and its {@code tokenField} from each payload. The gateway
- * does this before it computes the content hash, so a removed value cannot be guessed from a hash.
+ * does this before it computes the content hash, so a removed value cannot be guessed from the
+ * hash.
  *
- * <p>If the list of paths changes between a delivery and its retry, the two have different hashes,
- * which the job would reject as a conflict. Each list therefore has its own {@link #hookId},
- * because the job compares hashes only between deliveries with the same hook id.
+ * <p>If the paths are changed between a delivery and its retry, the two bodies differ. The job
+ * would reject that as a conflict if both came from the same webhook, so each list of paths poses
+ * as a separate webhook with its own {@link #hookId}.
  */
 public final class Redaction {
 
@@ -28,8 +29,8 @@ public final class Redaction {
       Pattern.compile("(?i)(?!headers? ?:|\\$\\.|.*\\[\\d*])(\\*|[^.*]+)(\\.(\\*|[^.*]+)){0,19}");
 
   /**
-   * Matches a path into a CloudEvent's {@code data}. Such a path cannot select a part of
-   * base64-encoded data, so {@code data_base64} is then removed entirely.
+   * Matches a {@code redact} path that points into a CloudEvent's {@code data}. If there is such a
+   * path, {@code data_base64} is removed entirely, because encoded data cannot be redacted in part.
    */
   private static final Pattern DATA = Pattern.compile("(data|\\*)(\\..*)?");
 
@@ -60,7 +61,8 @@ public final class Redaction {
   }
 
   /**
-   * Validates a path to be removed, which is configured under the given settings key.
+   * Validates one path of a {@code redact} list. {@code key} names the setting in the error
+   * message.
    *
    * @param stored the selectors of the id, the type and the time, whose values are stored
    * @throws SettingException if the path is malformed, or covers one of these values
@@ -91,7 +93,10 @@ public final class Redaction {
     return redactor.removes(ENCODED_DATA);
   }
 
-  /** Returns the hook id of the source's events, which may be empty. */
+  /**
+   * Returns the value for the {@code hook_id} of the source's events, which is derived from the
+   * redacted paths. It is empty for a source with {@code retriesDiffer} and no {@code redact} list.
+   */
   public String hookId() {
     return hookId;
   }

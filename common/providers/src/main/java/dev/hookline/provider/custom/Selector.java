@@ -60,7 +60,7 @@ final class Selector {
     return isHeader;
   }
 
-  /** Returns the first header name or path. */
+  /** Returns the header name or body path. If there are alternatives, returns the first. */
   String name() {
     return names.get(0);
   }
@@ -105,7 +105,11 @@ final class Selector {
     return isMissing(value) ? Optional.empty() : Optional.of(value.text());
   }
 
-  /** Returns each entry of the header that has the prefix, without the prefix. */
+  /**
+   * Splits the header into its entries, and returns the values of those that start with this
+   * selector's prefix. For the prefix {@code v1=}, the header {@code t=1,v1=a,v1=b} gives {@code a}
+   * and {@code b}.
+   */
   List<String> entries(RequestHeaders headers) {
     return entry
         .matcher(header(headers).orElse(""))

@@ -78,7 +78,10 @@ final class SignatureScheme {
             : HexFormat.of().formatHex(hmac));
   }
 
-  /** Returns the key of the HMAC; no bytes if the secret is not in the description's format. */
+  /**
+   * Returns the HMAC key for a secret: its bytes, or its base64-decoded value if the source is
+   * configured that way. Returns an empty array for invalid base64.
+   */
   byte[] key(Secret secret) {
     if (description.key() == KeyFormat.TEXT) {
       return secret.bytes();
@@ -97,8 +100,8 @@ final class SignatureScheme {
   }
 
   /**
-   * Replaces the timestamp and id placeholders in a template. The timestamp is replaced first,
-   * which is safe because a valid time cannot contain the id placeholder.
+   * Replaces the timestamp and id placeholders in a part of the signed text, and returns it as
+   * UTF-8. The id is inserted last, because it could itself contain a placeholder.
    */
   private static byte[] fill(String template, Message message) {
     return template

@@ -18,12 +18,15 @@ import java.util.regex.Pattern;
 final class SignedText {
 
   /**
-   * Matches a brace that may open a JSON object. No accepted id, timestamp or form contains such a
-   * brace, so the first one in the signed text is the start of a JSON body.
+   * Matches an opening brace that could start a JSON object. A signed id must not contain one,
+   * because an attacker may have moved the start of the body into the id.
    */
   private static final Pattern OBJECT_START = Pattern.compile("\\{(?!\\w)");
 
-  /** Matches the characters that precede user-written text in a form, a JSON array or XML. */
+  /**
+   * Matches the characters after which a value starts in a form, in JSON or in XML. An id that
+   * contains one could be the start of a body.
+   */
   private static final Pattern VALUE_START = Pattern.compile("[=\"<]");
 
   private static final Pattern FIRST_FIELD = Pattern.compile("[\\w%-]+=");
@@ -71,8 +74,8 @@ final class SignedText {
   }
 
   /**
-   * Returns whether a signed id contains characters that suggest that the start of the original
-   * body was moved into it.
+   * Returns whether a signed id looks as if an attacker had moved the start of the body into it,
+   * for example because it contains the opening brace of a JSON object.
    */
   boolean idHidesBody(String id, ContentType contentType) {
     return template.contains(ID)
@@ -81,8 +84,9 @@ final class SignedText {
   }
 
   /**
-   * Returns whether a form's start and end are unambiguous, which means that it does not contain a
-   * JSON body and that no characters can be moved between it and a signed id or timestamp.
+   * Returns whether it is unambiguous where a form-encoded body starts and ends within the signed
+   * text. Otherwise an attacker could move characters between the body and the signed id or
+   * timestamp.
    */
   boolean isDelimitedForm(byte[] body) {
     if (!hasValueBeforeBody && !hasValueAfterBody) {
@@ -100,8 +104,8 @@ final class SignedText {
   }
 
   /**
-   * Returns whether parsing the signed text yields this id again, so that no digits were moved
-   * between the id and the timestamp. The result does not depend on the current time.
+   * Joins the id and the timestamp as in the signed text, splits them again, and returns whether
+   * that gives the same id. If not, digits may have been moved from one to the other.
    */
   boolean isPreferredSplit(String id, String timestamp) {
     Matcher split = preferredSplit.matcher(template.replace(TIMESTAMP, timestamp).replace(ID, id));

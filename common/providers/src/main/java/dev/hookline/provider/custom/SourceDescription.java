@@ -15,8 +15,9 @@ import java.util.regex.Pattern;
  * (docs/connect/custom-sources.md). Settings that locate a value in the request are {@linkplain
  * Selector selectors}.
  *
- * @param signature where the HMAC is, in hex or base64; or {@code token}. If it is empty, the
- *     description only adds {@code redact} to a shipped one; see {@link CustomSources#resolve}.
+ * @param signature where the request carries the HMAC, or {@code token} if the sender sends the
+ *     secret itself. Empty if this description only adds {@code redact} to a built-in one; see
+ *     {@link CustomSources#resolve}.
  * @param signed the signed text, with the placeholders {@code {body}}, {@code {timestamp}} and
  *     {@code {id}}
  * @param timestamp when the request was signed; empty if a request may have any age
@@ -269,7 +270,10 @@ public record SourceDescription(
         paths);
   }
 
-  /** Parses the value of {@code time}; empty if it is unreadable. */
+  /**
+   * Parses an event time, using the configured {@code timeUnit} and {@code timeZone}. Returns empty
+   * if the text is not a valid time.
+   */
   Optional<Instant> parseTime(String text) {
     Optional<Instant> absolute =
         timeUnit.isPresent()

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 
 /**
  * Authenticates a custom source that sends its secret as a token instead of signing the body. The
- * token may be in the Authorization header or in the URL.
+ * token may be in the {@code Authorization} header or in the URL.
  */
 final class TokenScheme {
 

@@ -11,8 +11,8 @@ import java.util.StringJoiner;
 record TypeSelector(List<Selector> parts) {
 
   /**
-   * Joins the parts with dots, skipping missing ones. Returns empty if the first part is missing or
-   * the result is too long.
+   * Returns the event type, which is the values of its parts joined with dots. Missing parts are
+   * skipped. Returns empty if the first part is missing, or if the result exceeds 255 characters.
    */
   Optional<String> read(RequestHeaders headers, Fields fields) {
     StringJoiner joined = new StringJoiner(".");
@@ -43,7 +43,10 @@ record TypeSelector(List<Selector> parts) {
                 WebhookRecord.MAX_LABEL_LENGTH));
   }
 
-  /** Returns the first part that is a header. */
+  /**
+   * Returns the first part of the event type that is read from a header, or empty if all are read
+   * from the body.
+   */
   Optional<Selector> header() {
     return parts.stream().filter(Selector::isHeader).findFirst();
   }

@@ -98,10 +98,9 @@ final class FluxDeployments {
   }
 
   /**
-   * Returns a hash that identifies the deployment's target. It includes the object's uid to
-   * distinguish clusters. For a HelmRelease it also includes the timestamp, so that each upgrade is
-   * a separate target: an upgrade that changes only values keeps the chart's revision, and release
-   * numbers repeat after a reinstall.
+   * Returns a hash that identifies what was deployed where, from the service, the environment and
+   * the Kubernetes object, whose {@code uid} distinguishes clusters. For a HelmRelease it includes
+   * the event's timestamp, because two upgrades can have the same chart revision.
    */
   private static String targetHash(Fields fields, String service, String environment) {
     Fields object = fields.at("involvedObject");
@@ -112,9 +111,9 @@ final class FluxDeployments {
   }
 
   /**
-   * Returns the deployed commit from the metadata, or the empty string. If the metadata has no
-   * origin revision, an artifact's digest is used as the commit, so that a rollback is still
-   * detected.
+   * Returns the hash in the metadata's {@code commit}, {@code originRevision} or {@code revision},
+   * in that order of preference, or the empty string. The {@code revision} may be an artifact's
+   * digest rather than a commit, which is still enough to detect a rollback.
    */
   private static String commit(Fields metadata) {
     return Stream.of("commit", "originRevision", "revision")

@@ -54,8 +54,8 @@ public final class FluxProvider extends HubSignatureProvider {
   }
 
   /**
-   * Identifies an event by its reason and body. A body without a reason is accepted too, so that
-   * the job stores it as a reject.
+   * Identifies an event by a hash of its {@code reason} field and its body. A body without that
+   * field is accepted too, so that the job can store it in {@code rejected_events}.
    */
   @Override
   public Identification identify(Delivery delivery, ContentType contentType) {

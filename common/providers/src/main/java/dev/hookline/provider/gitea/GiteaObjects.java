@@ -91,10 +91,10 @@ final class GiteaObjects {
   }
 
   /**
-   * Corrects the publication time of a release. If the tag was pushed before the release, Gitea's
-   * {@code published_at} is a date from git, which can be days too early. The time at which the
-   * first {@code published} event was received is then used instead, and later edits do not change
-   * it.
+   * Corrects the publication time of a release. If the tag was pushed before the release was
+   * created, Gitea's {@code published_at} is a date from git, which can be days too early. If it is
+   * more than a minute before the {@code published} event was received, the time of receipt is used
+   * instead.
    */
   private static Release correctPublication(ParsedEvent event, Release release) {
     if (!event.action().equals("published") || release.isPrerelease()) {

@@ -22,8 +22,8 @@ import java.util.stream.Stream;
  */
 final class GiteaPayloads {
   /**
-   * Maps each Gitea event type that has objects to the GitHub event type with the most similar
-   * payload.
+   * Maps Gitea's event types to the GitHub event types with the most similar payloads. It lists
+   * only the types from which objects such as pull requests are read.
    */
   private static final Map<String, String> GITHUB_TYPES =
       Map.ofEntries(
@@ -95,8 +95,8 @@ final class GiteaPayloads {
   private GiteaPayloads() {}
 
   /**
-   * Returns the corresponding GitHub event type, or the empty string for a type of which only the
-   * common fields are read.
+   * Returns the GitHub event type that corresponds to a Gitea event type, or the empty string if
+   * {@link #GITHUB_TYPES} has none.
    */
   static String gitHubType(String eventType) {
     return GITHUB_TYPES.getOrDefault(eventType, "");

@@ -25,7 +25,7 @@ final class GitHubAccounts {
   }
 
   /**
-   * Reads the account at a path. A login that only contains "bot", such as abbott, is not a bot.
+   * Reads the account at a path, and classifies it as a human, a bot or a deleted user.
    *
    * @return {@link Actor#NONE} if the body has no account there
    */

@@ -13,9 +13,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Reads the {@code commit_parents} event, in which the worker sends commits that it has fetched
- * from GitHub's API with their real parents. These commits belong to no push, so they do not count
- * as changes and only correct the commit graph.
+ * Reads the {@code commit_parents} event, in which the worker reports the parents of commits, as
+ * fetched from GitHub's API. The event only corrects the commit graph; its commits do not count as
+ * changes in the delivery metrics.
  */
 public final class GitHubCommitParents {
   /** The event type, which Hookline defines. GitHub sends no such webhook. */

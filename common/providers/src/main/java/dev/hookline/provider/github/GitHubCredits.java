@@ -20,8 +20,8 @@ import java.util.Optional;
  */
 final class GitHubCredits {
   /**
-   * The path of the merged flag. It is meaningful only for the {@code closed} action, and review
-   * events lack it.
+   * The path of a pull request's {@code merged} flag. The flag is meaningful only for the {@code
+   * closed} action, and review events lack it.
    */
   static final String MERGED = "pull_request.merged";
 
@@ -34,7 +34,7 @@ final class GitHubCredits {
 
   private GitHubCredits() {}
 
-  /** Returns the fields that the counts of an event type need. */
+  /** Returns the payload paths that {@link #read} needs for an event type. */
   static List<String> paths(String eventType) {
     List<String> paths = new ArrayList<>();
     switch (eventType) {
@@ -54,7 +54,7 @@ final class GitHubCredits {
     return paths;
   }
 
-  /** Returns the counts of an event. They all apply at the event time. */
+  /** Returns what an event adds to the hourly activity counts, and for whom. */
   static Credit read(String eventType, String action, Actor sender, Fields fields) {
     return switch (eventType + "/" + action) {
       case "pull_request/opened" -> countOne(author(fields), Metric.PR_OPENED);

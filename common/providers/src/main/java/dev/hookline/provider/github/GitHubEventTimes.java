@@ -8,9 +8,9 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 
 /**
- * The event time fields of GitHub events. Types that count for a metric have exactly one field, so
- * a missing field never moves a count to another hour. Other types use the closest time in their
- * body. Types without a rule have no payload time.
+ * Lists the payload field that holds the event time, for each GitHub event type. Types that add to
+ * the hourly counts have no fallback field, which could move a count to another hour. Types that
+ * are not listed get the time of receipt.
  */
 public final class GitHubEventTimes {
 

@@ -93,8 +93,8 @@ final class GitHubIssues {
   }
 
   /**
-   * Converts an issue's REST API URL to a key such as acme/shop#3. Returns the empty string for
-   * other URLs.
+   * Converts an issue's REST API URL to a key such as {@code acme/shop#3}. Returns the empty string
+   * for other URLs.
    */
   private static String keyOf(String url) {
     Matcher matcher = API_URL.matcher(url);

@@ -40,8 +40,8 @@ public final class GitHubKeys {
   }
 
   /**
-   * Returns the fields that {@link #read} needs, except for a push's fields and a run's attempt
-   * number, which are read anyway.
+   * Returns the payload paths that {@link #read} needs for an event type. The paths of a push and
+   * of a workflow run's attempt number are omitted, because other readers already request them.
    */
   static List<String> paths(String eventType) {
     List<String> paths = new ArrayList<>(IDS.getOrDefault(eventType, List.of()));

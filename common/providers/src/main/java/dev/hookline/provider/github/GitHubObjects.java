@@ -16,7 +16,7 @@ public final class GitHubObjects {
 
   private GitHubObjects() {}
 
-  /** Returns the fields that the objects of an event type need. */
+  /** Returns the payload paths that {@link #read} needs for an event type. */
   static List<String> paths(String eventType) {
     return reader(eventType).paths();
   }

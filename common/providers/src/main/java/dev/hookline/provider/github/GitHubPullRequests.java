@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Reads GitHub's {@code pull_request} event into the pull request's current state and a record of
- * the action.
+ * Reads GitHub's {@code pull_request} event into two rows: the pull request's current state, and a
+ * {@link PullRequestChange} with the action, such as {@code opened}.
  */
 final class GitHubPullRequests {
   static final List<String> PATHS =

@@ -7,12 +7,19 @@ import dev.hookline.provider.json.Fields;
 import java.time.Instant;
 import java.util.List;
 
-/** Reads who joined or left a team. These events have no time, so the time of receipt is used. */
+/**
+ * Reads the GitHub events that change a team's members: a member was added or removed, left the
+ * organisation, or the team was deleted. The payloads have no time, so a change is dated at its
+ * receipt, or at 1970 if {@code hookline import} sent it.
+ */
 final class GitHubTeams {
   static final List<String> PATHS =
       List.of("team.id", "team.slug", "member.id", "membership.user.id");
 
-  /** The prefix of an imported event's id. An imported member counts as a member since 1970. */
+  /**
+   * The prefix of the id of an event from {@code hookline import}. GitHub does not say when an
+   * imported member joined, so the membership is dated 1970.
+   */
   private static final String IMPORTED = "import:";
 
   private GitHubTeams() {}

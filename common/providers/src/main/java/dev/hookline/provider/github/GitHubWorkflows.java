@@ -113,8 +113,8 @@ final class GitHubWorkflows {
   }
 
   /**
-   * Reads the start or the end of a job's wait for an approval from the status of its deployment.
-   * The job's own events do not say when it was approved.
+   * Returns the start or end of a GitHub Actions job's wait for approval, if the deployment status
+   * marks one. The job's own events do not say when it was approved.
    */
   static Optional<WorkflowTransition> readApproval(DeploymentStatus status) {
     if (!status.state().equals(WAITING) && !status.state().equals(WorkflowTransition.QUEUED)) {

@@ -21,12 +21,16 @@ final class GitLabDeployments {
           "ref");
 
   /**
-   * GitLab's statuses. A status has no id, so its position in this list is used as its id. Statuses
-   * about approvals are left out, because they come long before the deployment starts.
+   * The GitLab deployment statuses that are stored. GitLab gives a status no id, so its position in
+   * this list serves as one. Statuses about approvals are left out, because they come long before
+   * the deployment starts.
    */
   private static final List<String> STATUSES = List.of("running", "canceled", "failed", "success");
 
-  /** The model's state for each entry of {@link #STATUSES}. */
+  /**
+   * The deployment state that Hookline stores for the GitLab status at the same index of {@link
+   * #STATUSES}.
+   */
   private static final List<String> STATES =
       List.of("in_progress", "cancelled", "failure", "success");
 
@@ -72,8 +76,9 @@ final class GitLabDeployments {
   }
 
   /**
-   * Returns whether the tier explicitly marks the environment as non-production. The tier {@code
-   * other} usually does not, because GitLab assigns it to every name that it does not recognise.
+   * Returns whether GitLab's deployment tier says that the environment is not production. The tier
+   * {@code other} is GitLab's default for unknown names, so it counts only if the name looks like
+   * production, in which case someone has set it on purpose.
    */
   private static boolean isMarkedNonProduction(String tier, String environment) {
     return switch (tier) {

@@ -12,7 +12,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads an issue, incident or task, and the transition if it was closed or reopened. */
+/** Reads a GitLab issue, incident or task, plus a state transition if it was closed or reopened. */
 final class GitLabIssues {
   static final List<String> PATHS =
       PathTree.paths(
@@ -21,7 +21,7 @@ final class GitLabIssues {
     object_attributes: created_at updated_at closed_at due_date moved_to_id duplicated_to_id
     """);
 
-  /** The paths of the labels. A payload has them in either place or in both. */
+  /** The two paths at which a payload may list an issue's labels. */
   private static final List<String> LABELS = List.of("object_attributes.labels", "labels");
 
   private GitLabIssues() {}
@@ -94,7 +94,7 @@ final class GitLabIssues {
         .toList();
   }
 
-  /** Returns the value of a scoped label, such as bug for {@code type::bug}. */
+  /** Returns the value of a scoped label, such as {@code bug} for {@code type::bug}. */
   private static Optional<String> scoped(List<String> labels, String scope) {
     return labels.stream()
         .filter(label -> label.regionMatches(true, 0, scope, 0, scope.length()))

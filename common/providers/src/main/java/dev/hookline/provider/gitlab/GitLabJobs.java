@@ -71,7 +71,10 @@ final class GitLabJobs {
         .anyMatch(job -> job.string("status").equals("failed") && !job.isTrue("allow_failure"));
   }
 
-  /** Returns the conclusion of a job or pipeline with this status; empty if it has not ended. */
+  /**
+   * Maps the status of a GitLab job or pipeline to GitHub's name for the result, such as {@code
+   * failed} to {@code failure}. Returns the empty string if it has not ended.
+   */
   static String conclusion(String status) {
     return switch (status) {
       case "success", "skipped" -> status;

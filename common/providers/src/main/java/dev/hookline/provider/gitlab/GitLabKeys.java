@@ -37,8 +37,9 @@ final class GitLabKeys {
   }
 
   /**
-   * Returns the keys of an issue or merge request event: the key of its action, and the key of an
-   * update at the same time, because every event carries the object's full state.
+   * Returns two import keys for an issue or merge request event: one for its action, and one for an
+   * {@code update} at the same time. The second keeps an import from sending an update whose state
+   * this event already contains.
    */
   private static Stream<EventKey> changeKeys(
       String type, NormalizedEvent.Subject subject, Fields attributes) {

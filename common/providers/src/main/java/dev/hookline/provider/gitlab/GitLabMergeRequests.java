@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Reads GitLab's {@code merge_request} event into the merge request's current state, a record of
- * the action, and a review if the action is an approval.
+ * Reads GitLab's {@code merge_request} event into the merge request's current state, a row for the
+ * action, such as {@code merge}, and a review if the action is an approval.
  */
 final class GitLabMergeRequests {
   static final List<String> PATHS =

@@ -44,7 +44,7 @@ final class GitLabObjects {
 
   private GitLabObjects() {}
 
-  /** Returns the fields that an event of this type and its objects need. */
+  /** Returns the payload paths to read for an event of this type. */
   static PathTree requiredFields(String eventType) {
     return READERS.getOrDefault(eventType, NONE).fields();
   }

@@ -89,9 +89,9 @@ final class GitLabPipelines {
   }
 
   /**
-   * Returns the pipeline's conclusion, or the empty string if it is still running. A pipeline that
-   * waits for a manual job may never finish, so it counts as completed. GitLab gives it the status
-   * {@code manual} even if another job has failed, so the jobs are checked too.
+   * Returns the pipeline's result, or the empty string if it is still running. A pipeline with the
+   * status {@code manual} may wait forever, so it counts as ended: with {@code failure} if one of
+   * its jobs has failed, and otherwise with {@code action_required}.
    */
   private static String conclusion(ParsedEvent event) {
     if (!event.action().equals("manual")) {

@@ -36,9 +36,9 @@ public final class GitLabProvider implements Provider {
   public static final String NAME = "gitlab";
 
   /**
-   * The body field with the time of the original delivery, in ISO 8601, which is used instead of
-   * the time of receipt. {@code hookline reconcile} adds it to recovered events, and {@code
-   * hookline import} adds it to pushes.
+   * The field that Hookline adds to a GitLab payload when it recovers a missed event or imports a
+   * push. It holds the original time in ISO 8601, and becomes the event time if the payload has no
+   * other.
    */
   public static final String DELIVERED_AT = "hookline_delivered_at";
 

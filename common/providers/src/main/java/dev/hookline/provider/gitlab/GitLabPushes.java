@@ -10,7 +10,10 @@ import dev.hookline.provider.json.PathTree;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Reads a push, and its commits or its tag. A push has no time, so the time of receipt is used. */
+/**
+ * Reads a GitLab push, and its commits or its tag. GitLab's payload has no time, so the push is
+ * dated at its receipt, unless it has {@link GitLabProvider#DELIVERED_AT}.
+ */
 final class GitLabPushes {
   static final List<String> PATHS =
       Stream.concat(PushReader.PATHS.stream(), Stream.of("checkout_sha", "total_commits_count"))
@@ -35,7 +38,8 @@ final class GitLabPushes {
   }
 
   /**
-   * Reads a commit's author, who has no account id. A bot's email address starts with its username.
+   * Reads a commit's author, for whom GitLab sends no account id. The author is a bot if the name
+   * or the local part of the email address is a bot's username.
    */
   private static Actor author(Fields commit) {
     String name = commit.string("author.name");

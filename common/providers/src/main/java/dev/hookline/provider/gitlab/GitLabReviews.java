@@ -12,7 +12,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 
-/** Reads the notes on a merge request, and each account's first approval. */
+/**
+ * Reads the comments and approvals on a GitLab merge request. If an account approves twice, the
+ * first approval is kept.
+ */
 final class GitLabReviews {
   static final List<String> NOTE_PATHS =
       PathTree.paths(
@@ -22,8 +25,8 @@ final class GitLabReviews {
     """);
 
   /**
-   * The actions that approve a merge request. GitLab sends "approved" for the approval that
-   * satisfies the last approval rule, and "approval" for any other.
+   * The actions that approve a merge request. GitLab sends {@code approved} for the approval that
+   * satisfies the last approval rule, and {@code approval} for any other.
    */
   private static final Set<String> APPROVALS = Set.of("approval", "approved");
 

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Reads Jira's user objects: accountId and accountType in Cloud, key and name in Data Center and
- * Server. A name can change, so it serves as the id only if the others are missing.
+ * Reads Jira's user objects. The user's id is {@code accountId} in Jira Cloud, and {@code key} in
+ * Data Center and Server. {@code name} can change, so it serves as the id only if both are missing.
  */
 final class JiraAccounts {
 

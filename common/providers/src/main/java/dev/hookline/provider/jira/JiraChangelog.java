@@ -46,8 +46,9 @@ final class JiraChangelog {
   }
 
   /**
-   * Returns the id of the changed field; empty for most custom fields without an id. Old Server
-   * payloads have no fieldId, and a custom field can have any name, such as Status.
+   * Returns the id of the field that a changelog item changes. Old Jira Server payloads have no
+   * {@code fieldId}, so the id is then derived from the field's name. A custom field can have any
+   * name, so it then gives the empty string, except for Epic Link.
    */
   private static String field(Fields item) {
     if (!item.id("fieldId").isEmpty()) {

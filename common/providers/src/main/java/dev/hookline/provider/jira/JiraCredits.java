@@ -8,9 +8,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Computes the metric counts of Jira events, as defined in
- * docs/reference/events.md#hourly-activity-per-person. Comments are not counted, so it does not
- * matter that Server sends them twice ({@code comment_created} and {@code jira:issue_updated}).
+ * Computes what Jira events add to the hourly activity counts, as defined in
+ * docs/reference/events.md#hourly-activity-per-person.
  */
 final class JiraCredits {
   static final String CREATOR = "issue.fields.creator";
@@ -22,7 +21,7 @@ final class JiraCredits {
     return eventType.equals("jira:issue_updated") && JiraChangelog.setsResolution(fields);
   }
 
-  /** Returns the counts of an event. */
+  /** Returns what an event adds to the hourly activity counts, and for whom. */
   static Credit read(String eventType, Actor user, Fields fields) {
     if (eventType.equals("jira:issue_created")) {
       Actor creator = JiraAccounts.first(fields, List.of(CREATOR));

@@ -138,9 +138,9 @@ final class JiraIssues {
   }
 
   /**
-   * Maps a Jira resolution to {@code duplicate} or {@code completed}, or to the empty string if
-   * there is none. Which other resolutions mean that the work was not done is defined in the
-   * catalog.
+   * Maps Jira's Duplicate resolution to {@code duplicate}, and any other to {@code completed}.
+   * Returns the empty string if there is no resolution. Resolutions such as Won't Do are told apart
+   * later, by the catalog of the delivery metrics.
    */
   private static String closeReason(String resolution) {
     if (resolution.isEmpty()) {
@@ -149,7 +149,10 @@ final class JiraIssues {
     return resolution.equalsIgnoreCase("duplicate") ? "duplicate" : "completed";
   }
 
-  /** Derives the issue's page from its URL in the REST API; empty if the body has no such URL. */
+  /**
+   * Derives the URL of the issue's web page from its REST API URL. Returns the empty string if the
+   * payload has no such URL.
+   */
   private static String url(Fields issue) {
     String self = issue.string("self");
     int api = self.lastIndexOf("/rest/");

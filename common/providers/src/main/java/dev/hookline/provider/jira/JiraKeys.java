@@ -42,7 +42,10 @@ public final class JiraKeys {
     return id == 0 ? List.of() : List.of(new EventKey(eventType + "::" + id, 0));
   }
 
-  /** Returns the key of an update without a changelog, from the issue's id and update time. */
+  /**
+   * Returns the import key of a {@code jira:issue_updated} event that has no changelog id. The key
+   * consists of the issue's id and its update time.
+   */
   private static List<EventKey> state(Fields fields) {
     long issue = fields.number(ISSUE).orElse(0);
     return fields

@@ -60,8 +60,9 @@ final class JiraPayloads {
   }
 
   /**
-   * Returns the paths that may hold the actor. Cloud's comment events have an author but no user.
-   * In user events, "user" is the affected account, not the actor.
+   * Returns the paths that may hold the account that caused the event. Jira Cloud's comment events
+   * have an {@code author} but no {@code user}. In events about a user, {@code user} is the
+   * affected account instead.
    */
   private static List<String> actorPaths(String eventType) {
     int end = eventType.indexOf('_');

@@ -62,7 +62,7 @@ public final class FieldReader {
   }
 
   /**
-   * Reads one top-level string field and stops there.
+   * Reads one top-level string field, without parsing the rest of the body.
    *
    * @param body must have passed {@link JsonBody#validate}
    * @return the first value with that name; empty if it is absent or not a string
@@ -163,8 +163,9 @@ public final class FieldReader {
   }
 
   /**
-   * Decodes the current string from its bytes. The parser only validates it, because it would read
-   * malformed UTF-8 such as C1 81 as ASCII, which would make two different ids equal.
+   * Decodes the current string token from the raw bytes. Jackson's own decoding is avoided, because
+   * it reads malformed UTF-8 such as {@code C1 81} as ASCII, which could make two different ids
+   * equal.
    */
   private String string() throws IOException {
     int start = (int) parser.currentTokenLocation().getByteOffset();
@@ -173,8 +174,9 @@ public final class FieldReader {
   }
 
   /**
-   * Returns whether the current string exceeds the limit. Searches the raw bytes for the closing
-   * quote, because the parser would allocate the whole string to report its length.
+   * Returns whether the current string is longer than {@link #MAX_VALUE_BYTES}. Searches the raw
+   * bytes for the closing quote, because the parser would allocate the whole string to report its
+   * length.
    */
   private boolean isOverlong() {
     long opening = parser.currentTokenLocation().getByteOffset();

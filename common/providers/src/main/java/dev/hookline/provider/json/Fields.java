@@ -56,7 +56,10 @@ public final class Fields {
     this.prefix = prefix;
   }
 
-  /** Returns a view whose paths are relative to an object. */
+  /**
+   * Returns a view of the JSON object at this path. For example, {@code at("user").string("login")}
+   * reads {@code user.login}.
+   */
   public Fields at(String object) {
     return new Fields(values, rawValues, arrays, prefix + object + ".");
   }
@@ -100,7 +103,10 @@ public final class Fields {
     return value(path).kind();
   }
 
-  /** Returns a {@linkplain Text#clean cleaned} string; empty if the value is not a string. */
+  /**
+   * Returns the {@linkplain Text#clean cleaned} string at a path. Returns the empty string if the
+   * value is not a string, or is longer than {@link FieldReader#MAX_VALUE_BYTES}.
+   */
   public String string(String path) {
     JsonValue value = value(path);
     return value.kind() == JsonValue.Kind.STRING ? value.text() : "";
@@ -114,7 +120,7 @@ public final class Fields {
     return kind(path) == JsonValue.Kind.OVERLONG ? textOrJson(path) : string(path);
   }
 
-  /** Returns the first {@link #text} that is not empty; empty if there is none. */
+  /** Returns the first non-empty {@link #text} at these paths, or the empty string. */
   public String firstText(String... paths) {
     return Arrays.stream(paths)
         .map(this::text)
@@ -129,7 +135,10 @@ public final class Fields {
     return raw == null ? string(path) : raw.text(MAX_TEXT_BYTES);
   }
 
-  /** Visits every string and number of an array, which may have any length. */
+  /**
+   * Passes each string and non-negative integer of the array at this path to {@code action},
+   * however long the array is.
+   */
   public void forEachString(String array, Consumer<String> action) {
     RawJson raw = rawValues.get(absolute(array));
     if (raw != null && kind(array) == JsonValue.Kind.ARRAY) {
@@ -137,7 +146,10 @@ public final class Fields {
     }
   }
 
-  /** Returns the strings and numbers of an array, up to {@link Limits#MAX_LIST_SIZE} of them. */
+  /**
+   * Returns the strings and non-negative integers of an array, up to {@link Limits#MAX_LIST_SIZE}
+   * of them.
+   */
   public List<String> strings(String array) {
     List<String> strings = new ArrayList<>();
     forEachString(
@@ -178,22 +190,23 @@ public final class Fields {
   }
 
   /**
-   * Returns a duration in whole seconds; null if it is not a number with at most 8 digits before
-   * the point.
+   * Reads a duration in seconds, and drops its fraction. Returns null if the value is not a number,
+   * or has more than 8 digits before the decimal point.
    */
   public @Nullable Long seconds(String path) {
     Matcher seconds = SECONDS.matcher(value(path).text());
     return seconds.matches() ? Long.valueOf(seconds.group(1)) : null;
   }
 
-  /** Returns a {@link #number}, or null. */
+  /** Like {@link #number}, but returns null instead of empty. */
   public @Nullable Long numberOrNull(String path) {
     OptionalLong number = number(path);
     return number.isPresent() ? number.getAsLong() : null;
   }
 
   /**
-   * Returns how many elements of an array passed its filter, including those that were not kept.
+   * Returns how many elements of an array passed the filter given to {@link PathTree#withElements}.
+   * Unlike {@link #elements}, the count is not capped at {@link #MAX_ELEMENTS}.
    */
   public int count(String array) {
     Elements elements = arrays.get(absolute(array));
@@ -229,7 +242,8 @@ public final class Fields {
   }
 
   /**
-   * Returns the array's elements that passed its filter, in order; at most {@link #MAX_ELEMENTS}.
+   * Returns the array's elements that passed the filter given to {@link PathTree#withElements}, in
+   * order; at most {@link #MAX_ELEMENTS}.
    */
   public List<Fields> elements(String array) {
     Elements elements = arrays.get(absolute(array));

@@ -23,7 +23,7 @@ public final class JsonRedactor {
 
   private static final byte[] NULL = "null".getBytes(US_ASCII);
 
-  /** The marker for a fully matched path, whose unmatched rest is the empty string. */
+  /** What remains of a path once all its names have been matched: the empty string. */
   private static final String MATCHED = "";
 
   private final Set<String> paths;

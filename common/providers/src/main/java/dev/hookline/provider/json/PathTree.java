@@ -47,7 +47,9 @@ public final class PathTree {
       return elements;
     }
 
-    /** Returns whether an array element passes the filter. */
+    /**
+     * Returns whether an array element passes the filter given to {@link PathTree#withElements}.
+     */
     boolean accepts(Fields element) {
       return filter.test(element);
     }

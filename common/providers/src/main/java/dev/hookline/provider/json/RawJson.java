@@ -49,7 +49,10 @@ record RawJson(byte[] json, int start) {
     }
   }
 
-  /** Returns the object's first string fields as {@code name=value}, both parts truncated. */
+  /**
+   * Returns up to {@code maxEntries} of the object's string fields as {@code name=value}. Name and
+   * value are each truncated to about {@code maxBytes}.
+   */
   List<String> entries(int maxEntries, int maxBytes) {
     List<String> entries = new ArrayList<>();
     int name = skipSeparators(start + 1);

@@ -38,8 +38,8 @@ public final class Text {
   }
 
   /**
-   * Returns the bytes of {@link #ofUtf8}, or the same array if it is already clean. That avoids
-   * decoding, because bodies are large and nearly always clean.
+   * Like {@link #ofUtf8}, but returns UTF-8 bytes. If nothing needs replacing, which is the usual
+   * case, it returns the given array without decoding it.
    */
   public static byte[] cleanUtf8(byte[] utf8) {
     int i = 0;

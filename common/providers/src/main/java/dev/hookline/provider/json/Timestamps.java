@@ -23,10 +23,10 @@ import java.util.regex.Pattern;
  * reads it.
  */
 public final class Timestamps {
-  /** The start of the valid range, inclusive: 1970-01-01T00:00:00Z. */
+  /** The earliest timestamp that is accepted, inclusive: 1970-01-01T00:00:00Z. */
   public static final Instant EARLIEST = Instant.EPOCH;
 
-  /** The end of the valid range, exclusive: 2100-01-01T00:00:00Z. */
+  /** The exclusive upper bound of the accepted timestamps: 2100-01-01T00:00:00Z. */
   public static final Instant END = Instant.parse("2100-01-01T00:00:00Z");
 
   private static final DateTimeFormatter FORMAT =
@@ -60,7 +60,8 @@ public final class Timestamps {
 
   /**
    * Parses a time in an unknown format: ISO 8601, epoch seconds, or epoch milliseconds if the
-   * number is at least 10^11. The result has the precision and range of {@link #read}.
+   * number is at least 10^11. The result is truncated to milliseconds, and empty outside the years
+   * 1970 to 2099.
    */
   public static Optional<Instant> parseAny(String text) {
     if (isUtcSeconds(text)) {
@@ -105,7 +106,7 @@ public final class Timestamps {
    * Reads the time at a path, truncated to milliseconds.
    *
    * @param unit the unit of a numeric timestamp
-   * @return empty if the value is not a time in the valid range
+   * @return empty if the value is not a time in the years 1970 to 2099
    */
   public static Optional<Instant> read(Fields fields, String path, ChronoUnit unit) {
     OptionalLong integer = fields.number(path);
@@ -114,7 +115,10 @@ public final class Timestamps {
         : parse(fields.string(path));
   }
 
-  /** Parses ISO 8601 with an offset, with the precision and range of {@link #read}. */
+  /**
+   * Parses ISO 8601 with an offset, truncated to milliseconds. Returns empty for other text, and
+   * outside the years 1970 to 2099.
+   */
   public static Optional<Instant> parse(String text) {
     return inRange(ofText(text));
   }
@@ -130,7 +134,7 @@ public final class Timestamps {
         : text;
   }
 
-  /** Truncates a time to milliseconds; empty if it is outside the valid range. */
+  /** Truncates a time to milliseconds; empty if it is outside the years 1970 to 2099. */
   public static Optional<Instant> inRange(Optional<Instant> time) {
     return time.map(instant -> instant.truncatedTo(ChronoUnit.MILLIS))
         .filter(instant -> !instant.isBefore(EARLIEST) && instant.isBefore(END));

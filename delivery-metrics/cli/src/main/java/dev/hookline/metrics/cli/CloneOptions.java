@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import picocli.CommandLine.Option;
 
-/** The options of the commands that read a clone. */
+/** The options of the commands that read a local git clone. */
 public final class CloneOptions {
 
   @Option(

@@ -12,20 +12,21 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * Waits until the metrics reflect a change of objects or of the catalog, and tells the user whether
- * they do.
+ * Waits until the metrics include what a command has just stored, such as a new catalog, and tells
+ * the user whether they do.
  */
 final class FactsWait {
 
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
-  /** The timeout after an import, which can add years of a large repository. */
+  /** The timeout after an import, which can add years of a large repository's history. */
   private static final Duration TIMEOUT_AFTER_IMPORT = Duration.ofMinutes(10);
 
   private FactsWait() {}
 
   /**
-   * Waits for the worker, if it runs. A timeout is not an error.
+   * Waits up to a minute for the worker to update the facts, unless the worker is down. A timeout
+   * is not an error.
    *
    * @param org the organisation that has changed, or {@link FactProgress#ALL}
    */
@@ -33,7 +34,10 @@ final class FactsWait {
     await(installation, terminal, org, TIMEOUT);
   }
 
-  /** Waits for the job to write the imported events, and then for the worker, if it runs. */
+  /**
+   * Waits for the Flink job to write the imported events, and then for the worker to update the
+   * facts, unless the worker is down.
+   */
   static void afterImport(Installation installation, Terminal terminal, String org)
       throws InterruptedException {
     StoredEventsWait.run(installation, terminal);
@@ -70,8 +74,8 @@ final class FactsWait {
   }
 
   /**
-   * Recomputes the findings right away, because the worker would take up to an hour to do so after
-   * a new catalog or an erasure.
+   * Recomputes the findings if ClickHouse's writer user is configured. After a new catalog or an
+   * erasure, the worker would take up to an hour to do so.
    */
   private static void updateFindings(Installation installation, FactProgress.Reading reading) {
     for (String org : reading.organisations().keySet()) {

@@ -58,11 +58,12 @@ final class FilterOptions {
   private String tz;
 
   /**
-   * Validates the options and returns the filter. Each name must occur in the stored events.
+   * Validates the options and returns the filter. A given organisation, repository, team or service
+   * must be known to Hookline.
    *
-   * @param period the grouping period, such as week; empty for the default
-   * @param parameters the parameters of the query. An option is refused unless the query has the
-   *     matching parameter: repo_id, team or service.
+   * @param period the grouping period, such as {@code week}; empty for the default
+   * @param parameters the parameters of the query to filter. For example, {@code --team} is refused
+   *     unless they include {@code team}.
    * @throws HooklineException if an option is invalid
    */
   PanelFilter load(Installation installation, String period, Set<String> parameters) {
@@ -77,8 +78,8 @@ final class FilterOptions {
   }
 
   /**
-   * Validates options that are given by name, and returns the filter. The map must contain {@code
-   * org}, whose value may be empty.
+   * Validates a map from option names to values, and returns the filter. The map must contain the
+   * key {@code org}, whose value may be empty.
    */
   static PanelFilter parse(Installation installation, Map<String, String> options) {
     NameLookup names = new NameLookup(installation.analyst());

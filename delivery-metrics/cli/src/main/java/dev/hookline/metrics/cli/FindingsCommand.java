@@ -19,7 +19,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /**
- * The {@code hookline findings} command, which prints shifts, stalls, and flaky or starved jobs.
+ * The {@code hookline findings} command, which prints shifts in the metrics, services that have
+ * stopped deploying, and CI jobs that are flaky or wait long for a runner.
  */
 @Command(
     name = "findings",
@@ -83,7 +84,7 @@ public final class FindingsCommand extends JsonCommand {
     terminal.print("");
   }
 
-  /** Returns the command that lists the rows behind a finding. */
+  /** Returns the {@code hookline} command line that lists the data behind a finding. */
   private static String rowsCommand(String org, JsonNode finding) {
     String from = " --from " + finding.get("since").asText().substring(0, "2026-01-01".length());
     String command =

@@ -131,7 +131,10 @@ public final class ImportCommand extends JsonCommand {
     return result.skipped().isEmpty() ? ExitCode.OK : ExitCode.CHECK_FAILED;
   }
 
-  /** Applies the erasures to the imported rows, because the provider still has the erased names. */
+  /**
+   * Repeats earlier erasures of personal data on the imported rows, because the provider still
+   * returns the erased names. Without ClickHouse's writer user, this is left to the worker.
+   */
   static void repeatErasures(Installation installation, Terminal terminal)
       throws InterruptedException {
     if (installation.writer().isEmpty()) {

@@ -84,8 +84,8 @@ public final class McpCommand extends InstallationCommand {
   }
 
   /**
-   * Answers one tool call. The installation is loaded for each call, so that the stack may start
-   * after the agent.
+   * Answers one tool call. The installation's settings are loaded for each call, so that Hookline
+   * may be started later than the MCP client.
    */
   private CallToolResult answer(ReadOperation operation, CallToolRequest request) {
     Map<String, String> arguments = new HashMap<>();

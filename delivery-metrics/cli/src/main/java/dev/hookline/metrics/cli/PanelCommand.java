@@ -95,8 +95,8 @@ public final class PanelCommand extends JsonCommand {
   }
 
   /**
-   * Returns a line for each finding in a table of services or teams. The web page shows these
-   * findings inside the cells.
+   * Returns a line for each metric whose verdict is {@code worse}, {@code better} or {@code
+   * stalled}, in a table of services or teams. The web page shows these verdicts inside the cells.
    */
   private static List<String> findings(ResultTable table) {
     List<String> lines = new ArrayList<>();

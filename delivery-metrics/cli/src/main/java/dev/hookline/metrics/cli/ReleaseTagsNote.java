@@ -10,7 +10,7 @@ import java.util.Map;
 
 /**
  * Builds the note that tells the user which tags of an imported clone count as deployments, and how
- * to count others.
+ * to make other tags count.
  */
 final class ReleaseTagsNote {
 

@@ -35,7 +35,10 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Adds the panels, explanations, search, traces, Setup and read API of the delivery metrics. */
+/**
+ * Adds the pages of the delivery metrics (panels, explanations, search, traces and Setup) and the
+ * read API to the console.
+ */
 public final class MetricsConsolePlugin implements ConsolePlugin {
   static final Map<String, BiFunction<TraceReader, String, Optional<?>>> TRACE_PAGES =
       Map.of(

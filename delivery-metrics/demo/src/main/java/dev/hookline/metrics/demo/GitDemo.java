@@ -77,7 +77,9 @@ final class GitDemo {
   }
 
   /**
-   * Runs the demo on a running installation. {@code exit} means that the caller will then stop it.
+   * Runs the demo on a running installation.
+   *
+   * @param exit whether the caller will stop the installation afterwards
    */
   void run(Installation installation, boolean exit) throws IOException, InterruptedException {
     long start = System.nanoTime();
@@ -119,8 +121,8 @@ final class GitDemo {
   }
 
   /**
-   * Returns the repository under which the clone's facts are stored. That is an already known
-   * repository with the same name, or otherwise the clone itself.
+   * Returns the repository under which the clone's facts are stored. If Hookline already knows a
+   * repository with the clone's name, it is that one; otherwise it is the clone itself.
    */
   private RepositoryIdentity countedAs(Installation installation) {
     return new NameLookup(installation.analyst())
@@ -132,8 +134,8 @@ final class GitDemo {
   }
 
   /**
-   * Returns a filter whose period covers the given deployment days and at least 90 days. If the
-   * last deployment is over 90 days old, the period ends there instead of today.
+   * Returns a filter for the last 90 days, extended back to include all given deployment days. If
+   * the last deployment is over 90 days old, the period ends on that day instead of today.
    */
   private PanelFilter filter(RepositoryIdentity repository, List<LocalDate> newestFirst) {
     LocalDate to = LocalDate.now(UTC).plusDays(1);

@@ -38,7 +38,10 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Adds the simulated company's catalog and findings to the demo, and {@code demo --git}. */
+/**
+ * Adds the simulated company's catalog and findings to {@code hookline demo}, and implements its
+ * {@code --git} option.
+ */
 public final class MetricsDemo implements DemoPlugin {
 
   private static final Duration WORKER_TIMEOUT = Duration.ofMinutes(5);
@@ -76,8 +79,8 @@ public final class MetricsDemo implements DemoPlugin {
   }
 
   /**
-   * Applies the demo's catalog, unless the organisation has a catalog. A membership webhook has no
-   * time, so only a catalog can assign past work to teams.
+   * Applies the demo's catalog, unless the organisation already has one. The demo needs it to
+   * assign past work to teams, because a membership webhook does not say when the person joined.
    */
   @Override
   public void prepare(Installation installation) throws IOException {
@@ -116,7 +119,10 @@ public final class MetricsDemo implements DemoPlugin {
     }
   }
 
-  /** Waits until the facts include all objects that are stored now. Returns ClickHouse's time. */
+  /**
+   * Waits until the facts include all objects that are stored now, and returns the time on
+   * ClickHouse's clock. Throws after a timeout.
+   */
   static Instant awaitFacts(Installation installation) {
     FactProgress facts = new FactProgress(installation.analyst());
     Instant now = facts.read().now();

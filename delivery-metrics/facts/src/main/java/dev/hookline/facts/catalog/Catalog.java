@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param deployments what counts as a deployment; never empty
  * @param production the environments that are production
- * @param deployingJobs the CI jobs whose deployment statuses count
+ * @param deployingJobs the CI jobs that really deploy, rather than prepare or check a deployment
  * @param rollbackWorkflows the CI workflows that restore the previous deployment
  * @param hotfixes the labels, branches and titles of pull requests that repair production
  * @param releaseBranches the branches that are cut from the development branch
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param corrections in the order of the file
  * @param services sorted by name
  * @param people each person's accounts in lower case, such as {@code github:octocat}
- * @param teams each team's members as written: persons or accounts
+ * @param teams each team's members, given as person names or accounts
  * @param agents accounts or logins of coding agents in lower case, in addition to the well-known
  *     agents
  * @param bots accounts or logins of bots in lower case, in addition to those recognised by the
@@ -55,16 +55,17 @@ public record Catalog(
    * Reads a parsed catalog file. The {@code catalogs} table stores the same keys as JSON.
    *
    * @param document maps, lists and scalars, as a YAML or JSON parser returns them
-   * @throws IllegalArgumentException if a key is unknown or a value is wrong; it names the key
+   * @throws IllegalArgumentException if a key is unknown or a value is invalid; the message names
+   *     the key
    */
   public static Catalog of(Map<String, ?> document) {
     return CatalogReader.read(Section.of("", document, /* checksPatterns= */ false));
   }
 
   /**
-   * Validates a file that a user wants to apply. Unlike {@link #of}, it also rejects patterns that
-   * are probably mistakes. {@link #of} accepts them, because a catalog that is already stored must
-   * remain readable.
+   * Validates a catalog file that a user wants to apply. Unlike {@link #of}, it also rejects
+   * patterns that are probably mistakes, such as regular expressions. {@link #of} accepts those,
+   * because a stored catalog must remain readable.
    *
    * @throws IllegalArgumentException whose message starts with the path of the wrong key
    */
@@ -72,7 +73,7 @@ public record Catalog(
     CatalogReader.read(Section.of("", document, /* checksPatterns= */ true));
   }
 
-  /** Returns this catalog with each repository under the name that it has now. */
+  /** Returns a copy of this catalog in which renamed repositories have their current names. */
   public Catalog withRepositoryNames(UnaryOperator<String> currentName) {
     return new Catalog(
         deployments.stream().map(rule -> rule.renamed(currentName)).toList(),
@@ -94,7 +95,10 @@ public record Catalog(
         workingHours);
   }
 
-  /** Returns the rules that name this repository, or else the rules that name no repository. */
+  /**
+   * Returns the deployment rules that name this repository. If there are none, returns the rules
+   * that name no repository, or else {@link Rule#DEFAULT}.
+   */
   public List<Rule> rulesFor(String repository) {
     List<Rule> repositoryRules = rulesNaming(repository);
     if (!repositoryRules.isEmpty()) {
@@ -110,7 +114,10 @@ public record Catalog(
         .toList();
   }
 
-  /** The kind of event that is a deployment. The catalog writes it in lower case. */
+  /**
+   * The kind of event that counts as a deployment: the {@code by} key of a deployment rule, which
+   * the catalog writes in lower case.
+   */
   public enum By {
     DEPLOYMENT_STATUS,
     WORKFLOW,
@@ -124,8 +131,8 @@ public record Catalog(
    *
    * @param name the workflow's name
    * @param job the workflow's job that must succeed; if empty, the whole run
-   * @param environment where it deploys to, if the events do not say
-   * @param repository the only repository that it applies to
+   * @param environment the environment of the deployments, if the events name none
+   * @param repository the only repository that the rule applies to; if empty, the rule is general
    * @param branch the branch whose merges deploy; if empty, the default branch
    * @param pattern the tags that deploy; if empty, all
    */
@@ -138,7 +145,10 @@ public record Catalog(
       String branch,
       Patterns pattern) {
 
-    /** The rule of a repository that has no other rule. */
+    /**
+     * The rule that applies if the catalog has none for a repository: deployments are taken from
+     * the provider's deployment statuses.
+     */
     public static final Rule DEFAULT =
         new Rule(By.DEPLOYMENT_STATUS, "", "", "", "", "", Patterns.NONE);
 
@@ -158,7 +168,7 @@ public record Catalog(
   /**
    * Which issues and alerts are incidents, and how long a rollout is blamed for them.
    *
-   * @param external the titles, labels and components of incidents that no deployment caused
+   * @param external the titles, labels and Jira components of incidents that no deployment caused
    * @param matchAll whether an issue needs both a label and a type, not just either
    * @param window how long after a rollout an incident, revert or hotfix still marks it as failed
    * @param severities the severities of the alerts that count
@@ -184,7 +194,9 @@ public record Catalog(
       return matchAll ? hasType && hasLabel : hasType || hasLabel;
     }
 
-    /** Returns whether an alert is severe enough for an incident. */
+    /**
+     * Returns whether an alert's severity is one of the {@code severities} that count as incidents.
+     */
     public boolean matches(ServiceAlert alert) {
       return severities.matches(alert.severity());
     }
@@ -226,8 +238,9 @@ public record Catalog(
       @Nullable DeployedFrom deployedFrom) {
 
     /**
-     * Returns whether a name from another tool refers to this service. The aliases decide first,
-     * and if none matches, the name is compared with the service's own name, ignoring case.
+     * Returns whether a name from another tool, such as PagerDuty, refers to this service. The
+     * first alias pattern that matches the name decides. If none matches, the name must equal the
+     * service's name, ignoring case.
      */
     public boolean isCalled(String otherName) {
       Patterns.Decision alias = aliases.decide(List.of(otherName));

@@ -11,12 +11,12 @@ import java.io.UncheckedIOException;
 import java.util.List;
 
 /**
- * The built-in patterns and word lists from defaults.yaml. An organisation's catalog takes
+ * The built-in patterns and word lists from {@code defaults.yaml}. An organisation's catalog takes
  * precedence over them.
  */
 public final class CatalogDefaults {
 
-  /** The file's text, with its comments. */
+  /** The text of {@code defaults.yaml}, including its comments. */
   public static final String YAML = readFile();
 
   static final Section ROOT = parse();
@@ -28,13 +28,14 @@ public final class CatalogDefaults {
   public static final List<String> AGENTS = ROOT.lowerCase("agents");
 
   /**
-   * The logins of bots that have ordinary accounts. The {@code v_accounts} view has a copy of this
-   * list.
+   * The logins of bots that run under ordinary user accounts, which the provider does not flag as
+   * bots. The {@code v_accounts} view has a copy of this list.
    */
   public static final Patterns BOT_LOGINS = ROOT.patterns("bot_logins");
 
   /**
-   * The names of standards, such as UTF in UTF-8, which must not be mistaken for Jira project keys.
+   * The names of standards, such as {@code UTF} in {@code UTF-8}, which must not be mistaken for
+   * Jira project keys.
    */
   public static final List<String> STANDARDS = ROOT.texts("standards");
 
@@ -51,14 +52,14 @@ public final class CatalogDefaults {
   public static final Patterns MONITORING_ALERTS = ROOT.section("hints").patterns("alerts");
 
   /**
-   * Names of exporters, which report the metrics of other services. They are used only for setup
-   * hints.
+   * Names of Prometheus exporters, which report the metrics of other services. They are used only
+   * for setup hints.
    */
   public static final Patterns EXPORTERS = ROOT.section("hints").patterns("exporters");
 
   /**
-   * Words such as "review" that indicate an environment elsewhere, but are ignored in an alert's
-   * namespace, where they are often a product name.
+   * Words such as {@code review} that usually indicate an environment. They are ignored in an
+   * alert's {@code namespace} label, where they are often a product name.
    */
   public static final List<String> PRODUCT_WORDS = ROOT.texts("product_words");
 

@@ -201,8 +201,8 @@ final class CatalogReader {
   }
 
   /**
-   * Normalises a directory to end in a slash, so that apps/cart does not match apps/cart-api. The
-   * root directory becomes an empty string.
+   * Normalises a directory to end in a slash, so that {@code apps/cart} does not match {@code
+   * apps/cart-api}. The root directory becomes an empty string.
    */
   private static String directory(Section section, String key, String path) {
     if (path.contains("*")) {

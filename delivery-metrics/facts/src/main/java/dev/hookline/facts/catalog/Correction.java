@@ -14,9 +14,10 @@ import org.jspecify.annotations.Nullable;
  * @param deployment the name of the corrected deployment, or of the incident's cause; empty if no
  *     deployment caused the incident
  * @param service the service of that deployment
- * @param counts whether the deployment is production; null if the rules decide
+ * @param counts whether the deployment counts as a production deployment; null if the rules decide
  * @param failed whether the deployment's rollout failed; null if the rules decide
- * @param keepsCause whether the entry sets only times, so that the rules find the incident's cause
+ * @param keepsCause whether the entry corrects only the incident's start or end, and leaves its
+ *     cause to the rules
  * @param openedAt the incident's real start; null to keep the reported start
  * @param resolvedAt the incident's real end; null to keep the reported end
  */
@@ -36,7 +37,7 @@ public record Correction(
 
   private static final String NO_CAUSE = "none";
 
-  /** Creates a correction that sets no times. */
+  /** Creates a correction that changes neither the start nor the end of an incident. */
   public Correction(
       String incident,
       String deployment,
@@ -91,22 +92,25 @@ public record Correction(
     return entry.required("why", "the reason, which the row then shows");
   }
 
-  /** Returns the names that a correction can use for a deployment, such as 812 and gitlab:812. */
+  /**
+   * Returns the names that a correction can use for a deployment, such as {@code 812} and {@code
+   * gitlab:812}.
+   */
   public static List<String> namesOfDeployment(String source, String id) {
     return List.of(id, source + ":" + id);
   }
 
   /**
-   * Returns the names that a correction can use for an incident, such as OPS-7, ops-7, 10042 and
-   * jira:10042.
+   * Returns the names that a correction can use for an incident, such as {@code OPS-7}, {@code
+   * ops-7}, {@code 10042} and {@code jira:10042}.
    */
   public static List<String> namesOfIncident(String source, String id, String key) {
     return List.of(key, key.toLowerCase(Locale.ROOT), id, source + ":" + id);
   }
 
   /**
-   * Returns a copy that uses current repository names in the incident key, such as acme/shop#9, and
-   * in the service name.
+   * Returns a copy in which renamed repositories have their current names. A repository name can
+   * occur in an incident key such as {@code acme/shop#9}, and as the service name.
    */
   Correction renamed(UnaryOperator<String> currentName) {
     int hashIndex = incident.lastIndexOf('#');
@@ -126,7 +130,7 @@ public record Correction(
         resolvedAt);
   }
 
-  /** Returns whether it corrects an incident, and not a deployment. */
+  /** Returns whether this entry corrects an incident rather than a deployment. */
   public boolean isOfIncident() {
     return !incident.isEmpty();
   }

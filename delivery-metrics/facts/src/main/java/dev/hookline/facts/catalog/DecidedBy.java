@@ -13,7 +13,7 @@ public enum DecidedBy {
   /** No pattern or flag matched, so the name is unclassified. */
   NOBODY;
 
-  /** Returns the name in lower case, as the views and the page show it. */
+  /** Returns the name in lower case, as the ClickHouse views and the web page show it. */
   public String label() {
     return name().toLowerCase(Locale.ROOT);
   }

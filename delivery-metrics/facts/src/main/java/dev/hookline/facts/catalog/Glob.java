@@ -9,8 +9,8 @@ import java.util.stream.Stream;
 
 /**
  * A case-insensitive wildcard pattern from the catalog, in which {@code *} matches any text. The
- * special form {@code * prod *} matches any name that contains prod as a word, such as {@code
- * aws-prod}, {@code deployProd} and {@code prod2}.
+ * special form {@code * prod *} matches any name that contains {@code prod} as a word, such as
+ * {@code aws-prod}, {@code deployProd} and {@code prod2}.
  *
  * @param text the pattern as written, with its {@code !} if it excludes
  * @param literals the texts between the asterisks, in lower case
@@ -22,14 +22,14 @@ public record Glob(String text, List<String> literals, boolean isWord) {
 
   /**
    * Matches word boundaries: punctuation, a switch between letters and digits, and camel case as in
-   * deployProd and AWSProd.
+   * {@code deployProd} and {@code AWSProd}.
    */
   private static final Pattern WORD_BOUNDARY =
       Pattern.compile(
           "[^\\p{L}\\d]+|(?<=\\d)(?=\\p{L})|(?<=\\p{L})(?=\\d)"
               + "|(?<=\\p{Ll})(?=\\p{Lu})|(?<=\\p{Lu})(?=\\p{Lu}\\p{Ll})");
 
-  /** Parses a pattern. Every text is valid. */
+  /** Parses a pattern. This never fails, because any string is a valid pattern. */
   public static Glob of(String text) {
     String body = (text.startsWith("!") ? text.substring(1) : text).toLowerCase(Locale.ROOT);
     Matcher word = WORD_FORM.matcher(body);

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  */
 public record Patterns(List<Glob> listed, List<Glob> defaults) {
 
-  /** The list that matches nothing. */
+  /** The empty list of patterns, which matches nothing. */
   public static final Patterns NONE = of(List.of(), List.of());
 
   /**
@@ -33,8 +33,8 @@ public record Patterns(List<Glob> listed, List<Glob> defaults) {
   }
 
   /**
-   * Returns a new list with the labels and the value of each scoped label, such as incident for
-   * type::incident.
+   * Returns the labels, followed by the value of each GitLab scoped label. For example, {@code
+   * type::incident} adds {@code incident}.
    */
   public static List<String> namesOfLabels(List<String> labels) {
     List<String> names = new ArrayList<>(labels);
@@ -46,12 +46,11 @@ public record Patterns(List<Glob> listed, List<Glob> defaults) {
     return names;
   }
 
-  /** Returns whether the list has no pattern. */
   public boolean isEmpty() {
     return listed.isEmpty() && defaults.isEmpty();
   }
 
-  /** Returns whether the list includes a name. */
+  /** Returns whether a name matches a pattern, and the first such pattern is not an exclusion. */
   public boolean matches(String name) {
     return matchesAny(List.of(name));
   }

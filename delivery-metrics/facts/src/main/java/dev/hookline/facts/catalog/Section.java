@@ -12,9 +12,10 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A mapping in a parsed catalog. It knows its path, so that an error can name the key.
+ * A YAML mapping in a parsed catalog. It knows its path in the file, so that an error message can
+ * name the key.
  *
- * @param checksPatterns whether it rejects an empty pattern and a regular expression
+ * @param checksPatterns whether to reject patterns that are empty or look like regular expressions
  */
 record Section(String path, Map<String, @Nullable Object> values, boolean checksPatterns) {
 
@@ -27,7 +28,7 @@ record Section(String path, Map<String, @Nullable Object> values, boolean checks
       Pattern.compile(
           "^\\^|\\$$|^/.+/$|\\\\|\\[\\w-\\w|\\S\\|\\S|\\{.*,.*}|\\.\\+|(^|[-_/ (])\\.\\*");
 
-  /** Wraps a mapping. A key with no value or an empty text counts as absent. */
+  /** Wraps a parsed YAML mapping. A key whose value is null or an empty string counts as absent. */
   static Section of(String path, @Nullable Object value, boolean checksPatterns) {
     Map<String, @Nullable Object> values = new TreeMap<>();
     if (value instanceof Map<?, ?> map) {
@@ -68,7 +69,7 @@ record Section(String path, Map<String, @Nullable Object> values, boolean checks
     return text(key);
   }
 
-  /** Returns null if the key is absent. */
+  /** Reads a boolean; null if the key is absent. */
   @Nullable Boolean flag(String key) {
     return switch (text(key).toLowerCase(Locale.ROOT)) {
       case "" -> null;
@@ -78,7 +79,7 @@ record Section(String path, Map<String, @Nullable Object> values, boolean checks
     };
   }
 
-  /** Returns null if the key is absent. */
+  /** Reads an ISO 8601 timestamp with an offset; null if the key is absent. */
   @Nullable Instant time(String key) {
     try {
       return has(key) ? OffsetDateTime.parse(text(key)).toInstant() : null;

@@ -21,7 +21,10 @@ public record WorkSchedule(WorkingHours organisation, Map<String, WorkingHours> 
 
   private static final Pattern TIME = Pattern.compile("([01]?\\d|2[0-3]|24(?=:00)):([0-5]\\d)");
 
-  /** Returns the hours of the first team that has its own, or else the organisation's. */
+  /**
+   * Returns the hours of the first team that has its own working hours, or else the organisation's
+   * hours.
+   */
   public WorkingHours hoursOf(List<String> teamNames) {
     return teamNames.stream()
         .filter(teams::containsKey)
@@ -30,7 +33,10 @@ public record WorkSchedule(WorkingHours organisation, Map<String, WorkingHours> 
         .orElse(organisation);
   }
 
-  /** Reads the section. A team takes each key that it does not set from the organisation. */
+  /**
+   * Reads the catalog's {@code working_hours} section. A team inherits from the organisation each
+   * key that it does not set.
+   */
   static WorkSchedule read(Section section, ZoneId timezone) {
     section.allow("days", "from", "to", "timezone", "teams");
     WorkingHours organisation = hours(section, WorkingHours.weekdays(timezone));

@@ -9,8 +9,8 @@ import java.time.zone.ZoneRules;
  * When people work: the same hours on some days of each week. The hours are in local time, so they
  * follow daylight saving time. A night shift belongs to the day on which it starts.
  *
- * <p>The components are columns of {@code fact_pull_requests}, so that {@code v_review_queue} can
- * measure the waits that have not ended.
+ * <p>The fields of this record are also columns of {@code fact_pull_requests}, so that the {@code
+ * v_review_queue} view can compute the working time of reviews that are still pending.
  *
  * @param workTimezone an IANA time zone, such as Europe/Berlin
  * @param workDays one bit for each working day; bit 0 is Monday
@@ -25,7 +25,7 @@ public record WorkingHours(
   /** The weekday of 1970-01-01, a Thursday, counting from Monday as 0. */
   private static final long EPOCH_DAY_OF_WEEK = 3;
 
-  /** Returns the default: Monday to Friday, all day. */
+  /** Returns the default working hours: Monday to Friday, all day. */
   static WorkingHours weekdays(ZoneId timezone) {
     return new WorkingHours(timezone.getId(), 0b11111, 0, DAY_SECONDS);
   }

@@ -38,16 +38,17 @@ final class BranchAnalyzer {
   }
 
   /**
-   * Returns whether a branch is a topic branch, meaning that a pull request other than a promotion
-   * was merged from it.
+   * Returns whether a branch is a topic branch, meaning that a pull request was merged from it.
+   * {@linkplain #isPromotion Promotions}, such as from {@code develop} to {@code main}, do not
+   * count.
    */
   boolean isTopic(String branch) {
     return mergedByBranch.stream(branch).anyMatch(request -> !isPromotion(request));
   }
 
   /**
-   * Returns the commits of a push that arrived with the merge commit {@code sha}: those listed
-   * after the previous pull request's merge commit, up to and including {@code sha}.
+   * Returns the commits that one merge contributed to a push. They start after the previous pull
+   * request's merge commit in the push, and end with the merge commit {@code sha}.
    */
   List<Commit> cameWithMerge(String sha, BranchPush push) {
     int end = push.positionOf(sha) + 1;
@@ -77,9 +78,9 @@ final class BranchAnalyzer {
   }
 
   /**
-   * Returns whether a push creates a new branch. A creation that lists commits pushed earlier to
-   * the same branch does not count: either the branch was restored, or both an import and a webhook
-   * reported its creation.
+   * Returns whether a push starts a new branch. A push that is flagged as creating the branch does
+   * not count if it lists commits that were pushed to that branch before. This happens when a
+   * deleted branch is restored, or when both an import and a webhook report the creation.
    */
   private boolean startsBranch(BranchPush push) {
     return push.created()
@@ -89,9 +90,9 @@ final class BranchAnalyzer {
   }
 
   /**
-   * Returns the pushes to a pull request's branch, newest first, starting with the pull request's
-   * last push. That push can appear to be later than the merge if its timestamp is the time at
-   * which the webhook was received.
+   * Returns the pushes to a pull request's branch up to its merge or close, newest first. A push of
+   * the final head commit is included even if it is dated later, because some pushes are dated by
+   * the receipt of their webhook.
    */
   private Stream<BranchPush> fromLastPush(PullRequestHistory request) {
     BranchLog log = history.branches();
@@ -116,7 +117,7 @@ final class BranchAnalyzer {
 
   /**
    * Returns whether a pull request only carries already merged changes to another branch, such as
-   * from develop to main.
+   * from {@code develop} to {@code main}.
    */
   boolean isPromotion(PullRequestHistory request) {
     PullRequest latest = request.latest();
@@ -132,8 +133,9 @@ final class BranchAnalyzer {
   }
 
   /**
-   * Returns whether a branch began with new commits of its own. This distinguishes the bottom of a
-   * stack of pull requests, which the others are merged into, from a promotion.
+   * Returns whether these pushes created a branch and began with new commits. Such a branch is not
+   * a promotion even if other pull requests were merged into it, because it is the base of stacked
+   * pull requests.
    */
   private boolean startsWithOwnWork(List<BranchPush> pushes) {
     return !pushes.isEmpty()

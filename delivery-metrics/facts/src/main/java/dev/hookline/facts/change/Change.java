@@ -12,14 +12,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A merged pull request, or a commit pushed directly to the default branch (a direct commit).
+ * A merged pull request, a commit pushed directly to the default branch (a direct commit), or a
+ * commit known only from an imported git clone.
  *
  * @param index a small number that identifies the change within its repository, for use in bit sets
- * @param request null for a direct commit
- * @param commits its own commits, as far as pushes list them. A direct commit has only itself.
+ * @param request null if the change is a commit
+ * @param commits the pull request's commits, as far as pushes list them, or else the single commit
  * @param paths the changed files, as {@link Commit#paths}; empty if they are unknown
  * @param isPromotion whether the pull request only carries already merged changes to another
- *     branch, such as from develop to main
+ *     branch, such as from {@code develop} to {@code main}
  */
 public record Change(
     int index,
@@ -51,8 +52,7 @@ public record Change(
 
   /**
    * Returns whether this is a direct commit that reverts a pull request, such as {@code Revert "Add
-   * search (#12)"}. Like any commit that names a pull request, it gets no row, but it still marks
-   * the original change as reverted.
+   * search (#12)"}. Such a commit gets no fact row, but it marks the original change as reverted.
    */
   public boolean isDirectRevertOfRequest() {
     return request == null
@@ -69,15 +69,18 @@ public record Change(
   }
 
   /**
-   * Returns whether the time from this change to its deployment is unknown. This is the case if the
-   * change comes from a clone and the deployment time is just its committer date, as with a
-   * lightweight tag on the commit.
+   * Returns whether the time from this change to its deployment is unknown. That is so if the
+   * change comes from an imported clone and {@code deployedAt} equals its committer date. A
+   * lightweight tag, for example, has no date other than that of its commit.
    */
   public boolean hasUnknownWaitUntil(Instant deployedAt) {
     return isFromClone() && deployedAt.equals(mergedAt());
   }
 
-  /** Returns the hash of the merge commit or the direct commit; empty if it is unknown. */
+  /**
+   * Returns the hash of the pull request's merge commit, or of the commit itself; empty if it is
+   * unknown.
+   */
   public String sha() {
     return request == null ? commits.get(0).sha() : request.sha();
   }
@@ -92,14 +95,14 @@ public record Change(
     return request == null ? commits.get(0).subject() : request.latest().title();
   }
 
-  /** Returns when it was merged or pushed. */
+  /** Returns when this change was merged or pushed. */
   public Instant mergedAt() {
     return request == null ? commits.get(0).pushedAt() : request.end();
   }
 
   /**
-   * Returns the references found in the pull request's description, if there is one, followed by
-   * those in each commit message.
+   * Returns the references (such as issue keys and commit hashes) found in the pull request's
+   * description, if there is one, followed by those in each commit message.
    */
   public List<Mentions> mentions() {
     return Stream.concat(

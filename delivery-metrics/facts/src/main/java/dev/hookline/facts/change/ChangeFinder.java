@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Finds the changes among the pushes, the pull requests and the clone of a repository. */
+/** Finds the changes among the pushes, the pull requests and the imported clone of a repository. */
 final class ChangeFinder {
   private record Key(String kind, Object id) {}
 
@@ -66,8 +66,8 @@ final class ChangeFinder {
   }
 
   /**
-   * Returns whether a commit can be a change of its own. Merge commits cannot, nor can commits that
-   * name a pull request, unless they are reverts.
+   * Returns whether a commit can be a change of its own. Merge commits cannot. Neither can a commit
+   * that refers to a pull request by number, unless the commit is a revert.
    */
   private boolean isDirectCommit(Commit commit) {
     boolean namesRequest = !commit.mentions().pullRequestNumbers().isEmpty();
@@ -113,8 +113,8 @@ final class ChangeFinder {
   }
 
   /**
-   * Returns the index of a change, assigning the next free number on first use. The index stays the
-   * same when the pull request or its commits are updated.
+   * Returns the {@link Change#index index} of a change, assigning the next free number on first
+   * use. The index stays the same when the pull request or its commits are updated.
    */
   private int indexOf(Key key) {
     return indexes.computeIfAbsent(key, unused -> indexes.size());

@@ -31,10 +31,9 @@ public final class ChangeRegistry {
   private final PathIndex pathIndex = new PathIndex();
   private final CherryPickFinder copies;
 
-  /** The indexes of the changes that each commit delivers. */
+  /** Maps each commit to the indexes of the changes that are deployed when that commit is. */
   private final IntLists delivered = new IntLists();
 
-  /** Finds the changes in a history. */
   public ChangeRegistry(History history) {
     this.history = history;
     branches = new BranchAnalyzer(history);
@@ -50,12 +49,10 @@ public final class ChangeRegistry {
     indexDeliveries();
   }
 
-  /** Returns the history of the repository. */
   public History history() {
     return history;
   }
 
-  /** Returns all changes. */
   public Relation<Change> all() {
     return all;
   }
@@ -66,8 +63,8 @@ public final class ChangeRegistry {
   }
 
   /**
-   * Returns the {@code why_not} value "promotion" or "backport" if a change only carries other
-   * changes to another branch, and null otherwise.
+   * Returns {@code "promotion"} or {@code "backport"} if a change only carries other changes to
+   * another branch, and null otherwise. The value is shown in the {@code why_not} column.
    */
   public @Nullable String whyNot(Change change) {
     if (change.isPromotion()) {
@@ -77,8 +74,8 @@ public final class ChangeRegistry {
   }
 
   /**
-   * Visits the indexes of the changes that a commit delivers. A commit delivers a change if it is
-   * that change's merge commit, its final head commit, or a cherry-pick of it.
+   * Visits the indexes of the changes that count as deployed when a commit is deployed. These are
+   * the changes whose merge commit, final head commit or cherry-pick it is.
    */
   public void visitDeliveredBy(int commitIndex, IntConsumer visitor) {
     delivered.forEach(commitIndex, visitor);
@@ -87,7 +84,8 @@ public final class ChangeRegistry {
   /**
    * Returns the indexes of the changes that touch any of the given directories, which must end in a
    * slash. An empty list selects all changes, and a change whose files are unknown touches every
-   * directory. This lookup is not recorded in the dataflow.
+   * directory. The {@code Dataflow} does not track this lookup, so it does not rerun the caller
+   * when the result changes.
    */
   public BitSet touching(List<String> directories) {
     BitSet found = new BitSet();
@@ -131,8 +129,8 @@ public final class ChangeRegistry {
   }
 
   /**
-   * Returns the change that a commit belongs to, or null. The last change with this merge commit is
-   * preferred, and otherwise the first change that has it among its own commits.
+   * Returns the change that a commit belongs to, or null. A change whose merge commit it is takes
+   * precedence over a change that merely contains it. The hash may be abbreviated.
    */
   @Nullable Change withCommit(String hash) {
     String sha = history.graph().expand(hash);
@@ -152,8 +150,8 @@ public final class ChangeRegistry {
   }
 
   /**
-   * Returns the change that is undone by reverting a commit, or null. For a merge commit that
-   * belongs to no change, this is the change of its second parent.
+   * Returns the change that is undone by reverting a commit, or null. If the commit is a merge
+   * commit that belongs to no change, returns the change of its second parent.
    */
   @Nullable Change revertedWith(String hash) {
     Change change = withCommit(hash);

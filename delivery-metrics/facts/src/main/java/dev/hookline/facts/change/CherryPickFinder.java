@@ -22,9 +22,9 @@ import java.util.stream.Stream;
  * as deploying the original change.
  *
  * <p>A commit is a copy if its message identifies the original, either by the line that {@code git
- * cherry-pick -x} adds or by the original's title and {@code (#123)}. Imported commits also have
- * real author dates, which a cherry-pick preserves, so a later imported commit on another branch
- * with the same author, author date and subject is a copy too.
+ * cherry-pick -x} adds or by the original's title and {@code (#123)}. A commit from an import is
+ * also a copy if an earlier commit on another branch has the same author, author date and subject,
+ * all of which a cherry-pick preserves.
  *
  * <p>A pull request is a copy if the same branch and head commit were also merged into another base
  * branch.
@@ -32,8 +32,8 @@ import java.util.stream.Stream;
 final class CherryPickFinder {
 
   /**
-   * The maximum number of commits that may share a fingerprint. Larger groups are ignored, because
-   * a script that commits with a fixed date can produce them.
+   * The maximum number of commits that may share a {@link Fingerprint}. Larger groups are ignored,
+   * because a script that commits with a fixed date can produce them.
    */
   private static final int MAX_COPIES = 50;
 
@@ -45,8 +45,8 @@ final class CherryPickFinder {
   }
 
   /**
-   * A commit that copies a change or a part of it. If a change is copied in several commits, only
-   * the last has {@code isWhole} set and delivers the change.
+   * A commit that cherry-picks a change or a part of it. If a change is copied in several commits,
+   * only the last has {@code isWhole} set and delivers the change.
    */
   private record Copy(String sha, Change original, boolean isWhole) {}
 
@@ -68,7 +68,10 @@ final class CherryPickFinder {
 
   private final Index<String, Copy> sameFingerprints;
 
-  /** Creates a finder. The registry's indexes by number and by commit must already exist. */
+  /**
+   * Creates a finder. Call it only after {@code changes} has built its indexes by pull request
+   * number and by commit.
+   */
   CherryPickFinder(ChangeRegistry changes) {
     this.changes = changes;
     this.history = changes.history();
@@ -84,7 +87,7 @@ final class CherryPickFinder {
     sameFingerprints = withDates.derive(this::copiesByFingerprint).index(Copy::sha, COPY_ORDER);
   }
 
-  /** Returns the changes that a commit is a copy of. */
+  /** Returns the changes that a commit cherry-picks or backports. */
   List<Change> originalsOf(Commit commit) {
     List<Change> named = namedOriginalsOf(commit);
     Copy copy = sameFingerprints.last(commit.sha());
@@ -95,8 +98,8 @@ final class CherryPickFinder {
   }
 
   /**
-   * Returns the changes on other branches that a backport copies; empty if the change is not purely
-   * a backport.
+   * Returns the changes on other branches that {@code change} backports. The list is empty if it is
+   * not a backport, or also contains new work.
    */
   List<Change> originalsOf(Change change) {
     Change sameHead = originalWithHeadOf(change);
@@ -121,9 +124,9 @@ final class CherryPickFinder {
   }
 
   /**
-   * Returns the originals of a commit that were merged into a different branch than {@code change}.
-   * A clone does not record each commit's branch, so two changes from a clone always count as being
-   * on different branches.
+   * Returns the changes that the commit {@code copy} cherry-picks, except those on the base branch
+   * of {@code change}. An imported clone does not record each commit's branch, so two changes from
+   * a clone always count as being on different branches.
    */
   private List<Change> originalsElsewhere(Commit copy, Change change) {
     Copy pick = picks.last(copy.sha());
@@ -153,9 +156,9 @@ final class CherryPickFinder {
   }
 
   /**
-   * Returns the original among the pull requests that merged the same branch and head commit as
-   * this change: the one into the default branch, or else the earliest. The result may be the
-   * change itself.
+   * Finds the pull requests that merged the same branch and head commit as {@code change}, and
+   * returns the original among them. That is the one into the default branch, or else the earliest,
+   * and may be {@code change} itself.
    */
   private Change originalWithHeadOf(Change change) {
     if (change.request() == null) {
@@ -207,9 +210,10 @@ final class CherryPickFinder {
   }
 
   /**
-   * Returns the copies among the commits that share a fingerprint. To handle each group once, it
-   * returns nothing unless {@code first} is the group's oldest commit. A descendant of the original
-   * is not a copy, because it reapplies the change, for example after a revert.
+   * Returns the cherry-picks among the commits that have the same {@link Fingerprint} as {@code
+   * first}. To handle each group once, it returns nothing unless {@code first} is the group's
+   * oldest commit. A descendant of the original commit is not a cherry-pick, because it reapplies
+   * the change, for example after a revert.
    */
   private List<Copy> copiesByFingerprint(Commit first) {
     Fingerprint fingerprint = Fingerprint.of(first);
@@ -261,9 +265,9 @@ final class CherryPickFinder {
   }
 
   /**
-   * Returns whether a commit that mentions a pull request's number is really a copy of it. The
-   * commit must not predate the merge, and its subject must contain the pull request's title or the
-   * merge commit's subject.
+   * Returns whether a commit that mentions a pull request's number is really a cherry-pick of that
+   * pull request. The commit must not predate the merge, and its subject must contain the pull
+   * request's title or the merge commit's subject.
    */
   private boolean repeats(Commit commit, Change change) {
     Stream<String> mergeSubject =

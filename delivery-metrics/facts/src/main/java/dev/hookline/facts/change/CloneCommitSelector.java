@@ -32,8 +32,9 @@ final class CloneCommitSelector {
   }
 
   /**
-   * Returns the clone's commits that count as changes. The selection is recomputed only when one of
-   * the provider's changes that has a commit in the clone changes.
+   * Returns the commits of the imported clone that count as changes.
+   *
+   * @param provided the changes that the provider reported, whose commits are left out
    */
   static Relation<Commit> select(
       History history, BranchAnalyzer branches, Relation<Change> provided) {
@@ -74,8 +75,9 @@ final class CloneCommitSelector {
   }
 
   /**
-   * Excludes the commits that a pull request merged, using the clone's ancestry. Pushes are not
-   * enough, because the commits may be older than the first reported push.
+   * Marks the commits that a pull request merged, so that they do not count as changes of their
+   * own. They are found through the clone's ancestry, because they may be older than the first
+   * reported push.
    */
   private void cover(PullRequestHistory request) {
     List<String> parents = git.parents(request.sha());

@@ -32,10 +32,11 @@ public record Revert(Change change, Change original) {
   }
 
   /**
-   * Maps each reverted change to its first revert, ignoring reverts that were themselves reverted.
+   * Maps each reverted change to the first change that reverts it. Reverts that were themselves
+   * reverted are ignored.
    *
    * @param reverts oldest first
-   * @param applies whether a reverting change counts
+   * @param applies selects the reverting changes to consider, such as those that are live
    */
   public static Map<Change, Change> inEffect(List<Revert> reverts, Predicate<Change> applies) {
     Map<Change, Change> byOriginal = new HashMap<>();

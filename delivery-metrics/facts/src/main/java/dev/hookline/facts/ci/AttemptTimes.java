@@ -11,10 +11,10 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Computes the run time and queue time of a CI run's attempt from its jobs. Run time is the time in
- * which at least one job ran. Queue time is the time in which no job ran and a job waited for a
- * runner. Other time, such as a wait for an approval, is neither. An attempt without known jobs
- * keeps the provider's times.
+ * Computes the run time and queue time of one attempt of a CI run. Run time is the time in which at
+ * least one job ran, unless the provider reports a duration itself. Queue time is the time in which
+ * no job ran and a job waited for a runner. Other time, such as a wait for an approval, is neither.
+ * If no jobs are known, the times come from the run itself.
  */
 final class AttemptTimes {
   private final RunAttempt attempt;
@@ -35,7 +35,7 @@ final class AttemptTimes {
     return finishedAt;
   }
 
-  /** Returns the queue time so far; null if it is not known. */
+  /** Returns how long the attempt has waited for runners so far; null if that is unknown. */
   @Nullable Long queuedSeconds() {
     if (waiting.isEmpty()) {
       return run.queuedSeconds() == null && CiFacts.isGitLab(run)
@@ -47,7 +47,7 @@ final class AttemptTimes {
     return Interval.coveredSeconds(runningOrWaiting) - Interval.coveredSeconds(running);
   }
 
-  /** Returns the run time; null while the attempt runs. */
+  /** Returns how long the attempt ran; null if it has not finished. */
   @Nullable Long runSeconds() {
     if (finishedAt == null) {
       return null;

@@ -16,7 +16,10 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Computes the rows of one repository's CI: each attempt of a run, and each of its jobs. */
+/**
+ * Computes the fact rows for the CI runs of one repository: one for each attempt of a run, and one
+ * for each job.
+ */
 public final class CiFacts {
   private final String repoName;
   private final RunnerWaits waits;
@@ -132,8 +135,8 @@ public final class CiFacts {
   }
 
   /**
-   * Returns the address of a job's page; empty if the run has no address. Gitea's addresses do not
-   * contain ids, so its jobs get the page of their run.
+   * Returns the URL of a job's page; empty if it cannot be derived from the run's URL. Gitea's URLs
+   * do not contain ids, so a Gitea job gets the URL of its run.
    */
   private static String jobUrl(WorkflowRun run, WorkflowJob job) {
     if (run.origin().source().equals("gitea")) {

@@ -21,9 +21,10 @@ final class PipelineRetries {
   private PipelineRetries() {}
 
   /**
-   * Returns the attempts, oldest first. A run without failures is returned as it is.
+   * Splits a GitLab pipeline into its attempts, oldest first. A pipeline without failures has a
+   * single attempt.
    *
-   * @param failures the transitions of the whole run, in any order
+   * @param failures the pipeline's failures and cancellations, in any order
    */
   static List<RunAttempt> split(RunAttempt pipeline, List<WorkflowTransition> failures) {
     WorkflowRun run = pipeline.run();

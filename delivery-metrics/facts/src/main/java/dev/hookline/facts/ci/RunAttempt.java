@@ -13,8 +13,8 @@ record RunAttempt(WorkflowRun run, List<WorkflowJob> jobs) {
 
   /**
    * Creates an attempt with only the jobs that belong to it. Skipped jobs are dropped, because they
-   * report a start time without ever having had a runner. So are jobs that a re-run did not repeat,
-   * which it lists with their times from the earlier attempt.
+   * report a start time without ever having had a runner. Jobs that started before the attempt are
+   * dropped too, because a re-run also lists the jobs that it did not repeat.
    */
   static RunAttempt of(WorkflowRun run, List<WorkflowJob> listedJobs) {
     Instant earliestStart = run.startedAt().minusSeconds(CLOCK_SKEW_SECONDS);

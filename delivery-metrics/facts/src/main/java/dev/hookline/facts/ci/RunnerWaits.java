@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Finds when a job began to wait for a runner. That wait starts after any approval. */
+/**
+ * Finds when a CI job began to wait for a runner. For a job that needs an approval, the wait starts
+ * after the approval.
+ */
 final class RunnerWaits {
   private final Map<Long, WorkflowTransition> lastTransitionByJob = new HashMap<>();
 
@@ -37,8 +40,8 @@ final class RunnerWaits {
   }
 
   /**
-   * Returns when a runner started a job; null if none did. A job whose approval was refused reports
-   * its creation as its start.
+   * Returns when a runner started a job; null if none did. That includes a job whose approval was
+   * refused, although the provider reports a start time for it.
    */
   @Nullable Instant startedAt(WorkflowJob job) {
     Instant startedAt = job.startedAt();
@@ -54,8 +57,8 @@ final class RunnerWaits {
 
   /**
    * Returns when a job was queued, calculated from the queue duration that the provider reports;
-   * null if there is none. For a job that never got a runner, GitLab's duration keeps growing after
-   * the job has ended, so the result is limited to the job's creation.
+   * null if it cannot be calculated. GitLab's duration keeps growing for a job that ended without a
+   * runner, so the result for such a job is never earlier than its creation.
    */
   static @Nullable Instant reportedQueuedAt(WorkflowJob job) {
     Instant startedAt = job.startedAt();

@@ -22,8 +22,8 @@ public final class AlertEnvironments {
   public static final String NAMESPACE = "namespace";
 
   /**
-   * An alert's environment, and the label that named it. Alerts count as incidents if the
-   * environment is production or unclassified.
+   * An alert's environment, and the label that named it. {@code counts} is true if the environment
+   * is production or unclassified, so that the alert can be an incident.
    */
   public record Environment(String label, String name, boolean counts, DecidedBy decidedBy) {}
 
@@ -35,8 +35,9 @@ public final class AlertEnvironments {
   }
 
   /**
-   * Returns the environment from the first environment label whose value can be classified. Falls
-   * back to the first such label that is set, and then to an empty name.
+   * Returns an alert's environment, taken from the first of the catalog's environment labels whose
+   * value is known to be production or non-production. Failing that, the first of those labels that
+   * the alert has is used. If it has none, the environment's name is empty.
    */
   public Environment of(ServiceAlert alert) {
     String service = catalog.incidents().serviceOf(alert);
@@ -64,10 +65,10 @@ public final class AlertEnvironments {
   }
 
   /**
-   * Returns the production patterns that apply to a label. For {@code cluster} and {@code
-   * namespace}, a catch-all such as {@code !*} is dropped, because it would exclude every regional
-   * cluster and every namespace. For {@code namespace}, defaults that match common product names
-   * are dropped too.
+   * Returns the patterns that decide whether the value of an alert label means production. For the
+   * {@code cluster} and {@code namespace} labels, a catch-all such as {@code !*} is dropped,
+   * because it would exclude every regional cluster and every namespace. For {@code namespace},
+   * default patterns that match common product names are dropped too.
    */
   private Patterns wordsFor(String label) {
     if (!label.equals(NAMESPACE) && !label.equals("cluster")) {

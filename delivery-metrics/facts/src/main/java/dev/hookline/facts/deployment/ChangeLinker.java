@@ -19,20 +19,20 @@ final class ChangeLinker {
   static final int ROLLOUTS_FOR_USUAL_GAP = 5;
 
   /**
-   * The lower bound of the usual gap between rollouts. Changes merged within this time before the
-   * first known rollout always count, however often the team deploys.
+   * The minimum time that is assumed between two rollouts. A change that was merged at most this
+   * long before the first known rollout is always attributed to that rollout.
    */
   private static final Duration MIN_USUAL_GAP = Duration.ofDays(7);
 
   final Map<Change, DeploymentLink> links = new HashMap<>();
 
-  /** The indexes of the changes that have a link. */
+  /** The indexes of the changes that are linked to a deployment. */
   final BitSet linked = new BitSet();
 
   /** The indexes of all changes found in deployed commits, including those of other services. */
   final BitSet met = new BitSet();
 
-  /** The branches that the linked changes went into. */
+  /** The branches that the deployed changes were merged into. */
   final Set<String> branches = new HashSet<>();
 
   private final BitSet seenCommits = new BitSet();
@@ -66,8 +66,8 @@ final class ChangeLinker {
   }
 
   /**
-   * Returns a commit visitor that links each of the service's changes delivered by the commit to
-   * the given deployment, unless the change is already linked.
+   * Returns a commit visitor that links the changes delivered by each commit to the given
+   * deployment. It skips changes of other services, and changes that are already linked.
    */
   private IntConsumer visitor(
       Service service, RolloutHistory.Success success, String method, Instant oldBefore) {
@@ -102,9 +102,10 @@ final class ChangeLinker {
   }
 
   /**
-   * Returns the cutoff for the first known rollout. Changes merged earlier were probably shipped by
-   * an unreported deployment. The cutoff precedes that rollout by the longest gap between the
-   * initial rollouts, and by at least {@link #MIN_USUAL_GAP}.
+   * Returns the time before which a merged change was probably shipped by an unreported deployment,
+   * rather than by the first known rollout. It precedes that rollout by the longest interval
+   * between the first {@link #ROLLOUTS_FOR_USUAL_GAP} rollouts, and by at least {@link
+   * #MIN_USUAL_GAP}.
    */
   private static Instant oldBefore(List<Rollout> rollouts) {
     Duration usualGap = MIN_USUAL_GAP;

@@ -24,7 +24,8 @@ final class CloneDeployments {
   private CloneDeployments() {}
 
   /**
-   * Returns a deployment for each release tag.
+   * Returns a deployment for each release tag from before the provider began to report production
+   * deployments.
    *
    * @param foundByRules the deployments that the catalog's rules found
    */

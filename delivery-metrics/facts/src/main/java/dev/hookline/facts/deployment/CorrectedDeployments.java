@@ -16,7 +16,6 @@ public final class CorrectedDeployments {
 
   /** Identifies a deployment of a service. */
   public record Target(Service service, String source, String id) {
-    /** Returns the identifier of a service's deployment. */
     public static Target of(Service service, Deployment deployment) {
       return new Target(service, deployment.source(), deployment.id());
     }
@@ -28,8 +27,8 @@ public final class CorrectedDeployments {
   private CorrectedDeployments() {}
 
   /**
-   * Applies the corrections to the services' deployments in place. Call it before building each
-   * {@link RolloutHistory}.
+   * Applies the catalog's corrections to the services' deployments in place. Call it before
+   * building each {@link RolloutHistory}.
    */
   public static CorrectedDeployments apply(List<Correction> corrections, List<Service> services) {
     CorrectedDeployments corrected = new CorrectedDeployments();
@@ -47,7 +46,7 @@ public final class CorrectedDeployments {
     return targets.get(correction);
   }
 
-  /** Returns the correction of a deployment, or null. */
+  /** Returns the catalog's correction for a deployment, or null. */
   public @Nullable Correction of(Service service, Deployment deployment) {
     return byTarget.get(Target.of(service, deployment));
   }

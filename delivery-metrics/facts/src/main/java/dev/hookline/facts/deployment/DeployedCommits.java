@@ -41,7 +41,8 @@ final class DeployedCommits {
   private final Map<String, Integer> currentByEnvironment = new HashMap<>();
 
   /**
-   * The content of each deployed commit. Redeploying a commit reuses it, even if it was guessed.
+   * Caches the {@link Content} of each deployed commit by hash, so that redeploying a commit gives
+   * the same result, even if that was a guess.
    */
   private final Map<String, Content> bySha = new HashMap<>();
 
@@ -55,8 +56,8 @@ final class DeployedCommits {
 
   /**
    * Appends successful production deployments, oldest first. Returns false and appends nothing if
-   * they invalidate the assumptions made for earlier deployments, in which case the caller must
-   * start from scratch.
+   * they change the guesses for earlier deployments, as the first deployment of another branch
+   * does. The caller must then start again with a new instance.
    */
   boolean append(List<Deployment> later) {
     boolean hasOtherBranches = shipsOtherBranches || later.stream().anyMatch(this::isOfOtherBranch);
@@ -87,8 +88,9 @@ final class DeployedCommits {
   }
 
   /**
-   * Visits the commits of a deployment that are not in {@code seen}. It skips the earlier
-   * deployment that this one is assumed to build on, so call it for the deployments in order.
+   * Visits the commits that a deployment contains, except those in {@code seen}. Call it for the
+   * deployments in order, because a hotfix does not visit the commits of the earlier deployment
+   * that it is assumed to build on.
    *
    * @see dev.hookline.facts.graph.CommitGraph#visitNew
    */
@@ -140,10 +142,10 @@ final class DeployedCommits {
   }
 
   /**
-   * Returns whether a deployed topic branch may be a hotfix on top of the live commit. Some teams
-   * instead tag ordinary releases on a pull request's branch, which starts at its base. That is
-   * assumed if the base is a maintenance branch or the service deploys only topic branches, unless
-   * the branch is named like a hotfix or its base commit is unknown.
+   * Returns whether a deployed topic branch may be a hotfix on top of the live commit, rather than
+   * an ordinary release that starts at its base branch. This is true if the branch is named like a
+   * hotfix, or its base commit is unknown. Otherwise its base must be the default or the
+   * development branch, and the service must not deploy only topic branches.
    */
   private boolean mayBeHotfix(UnknownStart start) {
     return start.isHotfix()
@@ -160,11 +162,12 @@ final class DeployedCommits {
   }
 
   /**
-   * Guesses a deployment's commit as the tip of its branch, or else of the default branch, when the
-   * deployment was created. Returns an empty string if there is no good guess.
+   * Guesses a deployment's commit as the tip that its branch had when the deployment was created.
+   * Returns an empty string if there is no good guess.
    *
-   * <p>If the service also deploys other branches, the commit may be a hotfix that lacks most of
-   * the default branch. The default branch is then used only if a push to it may be missing.
+   * <p>If the branch is unknown, the default branch is used. But a service that also deploys other
+   * branches may have deployed a hotfix, so for such a service this fallback applies only if a push
+   * to the default branch may be missing.
    */
   private String guessCommit(Deployment deployment) {
     String branch = deployment.code().ref();

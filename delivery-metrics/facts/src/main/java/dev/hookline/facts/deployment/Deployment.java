@@ -10,7 +10,8 @@ import java.util.regex.Pattern;
 /**
  * An attempt to deploy a commit, in a common form for all the ways of detecting deployments.
  *
- * @param method deployment_status, workflow, release, tag, merge, api or flux
+ * @param method {@code deployment_status}, {@code workflow}, {@code release}, {@code tag}, {@code
+ *     merge}, {@code api} or {@code flux}
  * @param environment may be empty
  * @param createdAt when it began
  */
@@ -41,7 +42,8 @@ public record Deployment(
    * @param ref the branch or tag that was requested
    * @param hashes hashes from the deployment's payload, which with GitOps may be commits of the
    *     code repository
-   * @param isGuess whether a rollback workflow is only assumed to have restored this commit
+   * @param isGuess whether the commit is only assumed, because a rollback workflow does not report
+   *     what it restored
    * @param isRepositoryGuessed whether the repository was inferred from the reported commit hash
    */
   public record Code(
@@ -93,7 +95,7 @@ public record Deployment(
         "");
   }
 
-  /** Returns whether it is a production deployment, successful or not. */
+  /** Returns whether this is a production deployment, successful or not. */
   public boolean isProduction() {
     return production.isProduction();
   }
@@ -112,12 +114,12 @@ public record Deployment(
     return isProduction() && !progress.successes().isEmpty();
   }
 
-  /** Returns the environment in lower case. An environment without a name is production. */
+  /** Returns the environment's name in lower case, or {@code production} if it has no name. */
   String environmentKey() {
     return environment.isEmpty() ? "production" : environment.toLowerCase(Locale.ROOT);
   }
 
-  /** Returns this deployment marked as not production, with the reason. */
+  /** Returns a copy of this deployment that is marked as not production for the given reason. */
   Deployment excluded(String reason) {
     return withProduction(production.unless(true, reason));
   }

@@ -44,7 +44,9 @@ public final class DeploymentAssigner {
     this.repositories = repositories;
   }
 
-  /** Returns whether a repository has the manifests from which services are deployed (GitOps). */
+  /**
+   * Returns whether a repository contains the manifests from which services are deployed (GitOps).
+   */
   public boolean hasManifests(String key) {
     return !key.equals(ServiceDirectory.UNKNOWN) && !directory.servicesDeployedFrom(key).isEmpty();
   }
@@ -133,8 +135,9 @@ public final class DeploymentAssigner {
   }
 
   /**
-   * Moves the deployments that match no service to the reported service that is named like the
-   * repository, if there is one.
+   * Moves the deployments of {@code unlisted}, which match no catalog service, to the service that
+   * has the repository's name, if there is one. For example, the deployments of {@code acme/shop}
+   * go to a service that deployment reports call {@code shop}.
    */
   private void moveToNamesake(String key, Service unlisted, List<Service> services) {
     for (Service service : services) {
@@ -146,9 +149,11 @@ public final class DeploymentAssigner {
   }
 
   /**
-   * Groups the catalog services whose deployments cannot be distinguished, because they have the
-   * same environment, tags and manifests. If all deployments come from reports, which name their
-   * service, only services with the same manifests are grouped.
+   * Groups the catalog services whose deployments cannot be told apart, because they have the same
+   * environment, tags and manifests.
+   *
+   * @param hasOnlyReports whether all deployments come from Hookline's reporting API or Flux. Those
+   *     name their service, so only services that share manifests are then grouped.
    */
   private static List<Listed> group(
       List<Catalog.Service> entries, ChangeRegistry changes, boolean hasOnlyReports) {
@@ -203,8 +208,9 @@ public final class DeploymentAssigner {
   }
 
   /**
-   * Adds the deployments of a service's manifest repository, translated to commits of its code. The
-   * service's reports are translated too, because they may name a manifest commit.
+   * For a GitOps service, adds the deployments of its manifest repository, with each manifest
+   * commit translated to a commit of the service's code. Deployments that the service already has
+   * from reports are translated too, because they may name a manifest commit.
    */
   private void addFromManifests(Listed listed) {
     Catalog.DeployedFrom deployedFrom = listed.entry().deployedFrom();
@@ -231,8 +237,9 @@ public final class DeploymentAssigner {
   }
 
   /**
-   * Adds each report as a deployment of the service that it names, creating the service if
-   * necessary. A named service counts on its own, even if it is also part of a group.
+   * Adds each {@link DeploymentReport} as a deployment of the service that it names, creating the
+   * service if necessary. That service then counts separately, even if it is also in a group of
+   * services that are deployed together.
    */
   private void addReports(
       List<DeploymentReport> reports,

@@ -39,9 +39,11 @@ final class DeploymentFinder {
   }
 
   /**
-   * Returns the deployments in the order of their success.
+   * Returns the deployments that the catalog's rules and the tags of an imported clone yield,
+   * sorted by {@link Deployment#ORDER}.
    *
-   * @param reports the API's reports about the repository; they are not part of the result
+   * @param reports the repository's deployments from Hookline's reporting API or Flux. They are not
+   *     returned, and only decide whether the clone's tags count as deployments.
    */
   List<Deployment> find(List<DeploymentReport> reports) {
     RollbackWorkflows rollbacks = new RollbackWorkflows(catalog.rollbackWorkflows(), history);
@@ -67,7 +69,7 @@ final class DeploymentFinder {
     return deployments;
   }
 
-  /** Converts a report from the API or from Flux into a deployment. */
+  /** Converts a report from Hookline's reporting API or from Flux into a deployment. */
   Deployment fromReport(DeploymentReport report, String commit, boolean isRepositoryGuessed) {
     return new Deployment(
         report.origin().source(),
@@ -110,9 +112,9 @@ final class DeploymentFinder {
   }
 
   /**
-   * Returns whether the tags of an imported clone count as deployments. They do unless the catalog
-   * has a tag rule, a service is deployed from a manifest repository, or a successful production
-   * deployment was reported.
+   * Returns whether the tags of an imported clone count as deployments. They do not if the
+   * repository has a {@code by: tag} rule, if one of its services uses GitOps manifests, or if one
+   * of the reports is a successful production deployment.
    */
   private boolean countsTagsOfClone(List<DeploymentReport> reports) {
     return !history.git().isEmpty()

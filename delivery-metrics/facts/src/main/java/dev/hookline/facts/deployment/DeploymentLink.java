@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
  * Links a change to the first deployment of a service that contains it.
  *
  * @param key the {@link Service#keyOf key} of the deployment
- * @param linkMethod "commit" if the deployment certainly contains the change; "time" if that rests
- *     on a guess, even if a later deployment certainly contains the change
+ * @param linkMethod {@code commit} if this deployment certainly contains the change, or {@code
+ *     time} if that is a guess
  * @param isOld whether the change was merged so long before the first known rollout that an
  *     unreported deployment probably shipped it
  */
@@ -20,7 +20,10 @@ public record DeploymentLink(
     String linkMethod,
     boolean isOld) {
 
-  /** Returns whether another link of the same service is equal apart from its rollout. */
+  /**
+   * Returns whether another link has the same deployment, link method and {@code isOld} flag. Both
+   * links must belong to the same service.
+   */
   public boolean equalsIgnoringRollout(@Nullable DeploymentLink other) {
     return other != null
         && deployment.equals(other.deployment)

@@ -39,8 +39,8 @@ public final class EnvironmentClassifier {
   }
 
   /**
-   * Classifies an environment by its name and the provider's flags. If both flags are set, the
-   * non-production flag wins.
+   * Classifies an environment by its name and the provider's flags. The flags apply only if the
+   * catalog does not classify the name. If both are set, the environment is not production.
    */
   public ProductionStatus decide(
       String name, boolean isMarkedProduction, boolean isMarkedNonProduction) {

@@ -47,10 +47,12 @@ final class GitOpsTranslator {
   }
 
   /**
-   * Translates the next deployment; call it in the order in which the deployments succeeded.
-   * Returns nothing if the deployment does not change this service's manifests, which also applies
-   * to Flux, because it reports every manifest commit for every service. A report to the API is
-   * always kept, because it names its service.
+   * Translates a deployment of the manifests into a deployment of the service's code. Call it in
+   * the order in which the deployments succeeded.
+   *
+   * <p>Returns nothing if the deployment does not change this service's manifests. That is common
+   * with Flux, which reports every manifest commit for every service. A deployment from Hookline's
+   * reporting API is always kept, because it names its service.
    */
   Optional<Deployment> next(Deployment deployment) {
     boolean isReport = deployment.method().equals("api");
@@ -70,8 +72,9 @@ final class GitOpsTranslator {
   }
 
   /**
-   * Returns the code commit of a deployment that did not succeed in production, judging only by the
-   * deployed manifest commit. Returns nothing if that commit does not touch the service.
+   * Returns the code commit that a failed or non-production deployment was meant to deploy. Only
+   * the manifest commit {@code sha} is examined, and nothing is returned if it does not touch the
+   * service's manifests.
    */
   private Optional<String> codeOfAttempt(Deployment deployment, String sha) {
     return Optional.ofNullable(manifests.log().commit(sha))

@@ -28,7 +28,6 @@ final class HelperJobs {
   private final Map<String, Patterns.Decision> decisionsByJob = new HashMap<>();
   private final Index<WorkflowTarget, DeploymentStatus> ofDeployingJobs;
 
-  /** Creates a detector from all deployment statuses of a repository. */
   HelperJobs(Patterns deployingJobs, Relation<DeploymentStatus> statuses) {
     this.deployingJobs = deployingJobs;
     this.ofDeployingJobs =
@@ -38,9 +37,9 @@ final class HelperJobs {
   }
 
   /**
-   * Returns whether a status comes from a helper job. The {@code deploying_jobs} patterns decide. A
-   * job that matches none is a helper if a matching job of the same workflow deploys the same
-   * commit to the same environment.
+   * Returns whether a deployment status comes from a job that only prepares or checks a deployment.
+   * The catalog's {@code deploying_jobs} patterns decide. A job that no pattern matches is such a
+   * helper if a deploying job of the same workflow reports the same commit and environment.
    */
   boolean isByHelper(DeploymentStatus status) {
     if (status.job().isEmpty()) {
@@ -53,8 +52,8 @@ final class HelperJobs {
   }
 
   /**
-   * Matches a job's name against the patterns. GitHub names a job in a reusable workflow "caller /
-   * job", so only the last part is used.
+   * Matches a job's name against the {@code deploying_jobs} patterns. GitHub names a job in a
+   * reusable workflow {@code caller / job}, so only the last part is used.
    */
   private Patterns.Decision decide(String job) {
     return decisionsByJob.computeIfAbsent(

@@ -19,7 +19,6 @@ public record ProductionStatus(DecidedBy decidedBy, @Nullable String whyNot) {
     return new ProductionStatus(decidedBy, isProduction ? null : "not production");
   }
 
-  /** Returns whether it is production. */
   public boolean isProduction() {
     return whyNot == null;
   }

@@ -12,8 +12,8 @@ import java.util.Set;
  * higher than the live version.
  *
  * <p>For example, a project tags v3.11.0, then v3.11.1, and then puts v0.311.0 on the first commit
- * as the version of its library. That is not a deployment, because nobody went back to that commit.
- * Putting v3.11.2 on the same commit would be a rollback.
+ * as the version of its library. The last tag is not a deployment, because nobody went back to that
+ * commit. Putting v3.11.2 on the first commit would be a rollback.
  */
 public final class RedundantTagFilter {
   private final Set<String> releasedCommits = new HashSet<>();
@@ -23,9 +23,9 @@ public final class RedundantTagFilter {
   private RedundantTagFilter() {}
 
   /**
-   * Marks the redundant tags among a service's deployments as not production. Corrections take
-   * precedence: a tag with {@code counts: true} is kept, and a tag with {@code counts: false} does
-   * not make its commit count as released.
+   * Marks a service's tag deployments as not production if they only give another name to an
+   * already released commit. The catalog's corrections take precedence: a tag with {@code counts:
+   * true} is kept, and a tag with {@code counts: false} does not count as a release of its commit.
    */
   public static void exclude(Service service, CorrectedDeployments corrected) {
     if (service.deployments().stream().allMatch(deployment -> deployment.code().tag().isEmpty())) {

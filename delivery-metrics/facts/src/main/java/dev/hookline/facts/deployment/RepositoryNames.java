@@ -97,7 +97,7 @@ public final class RepositoryNames {
     return newestByKey.get(key);
   }
 
-  /** Returns whether any event came from a Jira project. */
+  /** Returns whether any Jira project is known. */
   public boolean hasProjects() {
     return hasProjects.getOrDefault(ANY, false);
   }
@@ -111,8 +111,8 @@ public final class RepositoryNames {
   }
 
   /**
-   * Returns whether an object carries its repository's current name, and that name does not resolve
-   * to a different repository.
+   * Returns whether {@code repository} has the newest known name of its repository, and no other
+   * repository has taken over that name.
    */
   public boolean isCurrent(Repository repository) {
     Repository newest = withKey(keyOf(repository));
@@ -122,7 +122,10 @@ public final class RepositoryNames {
         && (owner.equals(keyOf(repository)) || owner.equals(UNKNOWN));
   }
 
-  /** Returns the indexes behind all lookups, so that two versions can be compared. */
+  /**
+   * Returns the indexes behind all lookups. Comparing them with those of an earlier instance shows
+   * which names now resolve differently.
+   */
   public List<NameIndex<?>> indexes() {
     return List.of(
         newestByKey,
@@ -135,8 +138,8 @@ public final class RepositoryNames {
   }
 
   /**
-   * Returns the key of the repository that an imported clone belongs to. Any other key is returned
-   * unchanged.
+   * Maps the key of an imported clone to the key of the provider's repository that was cloned. Any
+   * other key is returned unchanged.
    */
   public String originalOf(String key) {
     return originalByClone.getOrDefault(key, key);
@@ -149,7 +152,7 @@ public final class RepositoryNames {
 
   /**
    * Returns the keys of the repositories that match a full or short name. A short name, such as
-   * shop for acme/shop, can match several.
+   * {@code shop} for {@code acme/shop}, can match several repositories.
    */
   public Set<String> fitting(String name) {
     String key = withName(name);

@@ -94,8 +94,9 @@ final class RollbackWorkflows {
     }
 
     /**
-     * Applies a rollback and returns the restored commit. Consecutive rollbacks restore the same
-     * commit, because they are assumed to be further jobs or runs of one rollback.
+     * Applies a rollback and returns the restored commit. Consecutive rollbacks do not go further
+     * back unless they report an older commit, because they are assumed to be jobs or runs of one
+     * rollback.
      */
     String rollBack(String reportedSha, CommitGraph graph) {
       if (commits.isEmpty() || isOlder(reportedSha, graph)) {
@@ -112,8 +113,9 @@ final class RollbackWorkflows {
     }
 
     /**
-     * Returns whether the reported commit is older than the live commit. The report can then be
-     * trusted, as when the run was started on the tag of an older release.
+     * Returns whether the commit that a rollback reports is older than the live commit. If so, it
+     * is really the restored commit, for example because the workflow was started on the tag of an
+     * older release.
      */
     private boolean isOlder(String sha, CommitGraph graph) {
       return !sha.equals(current()) && (known.contains(sha) || graph.contains(current(), sha));

@@ -41,8 +41,8 @@ public final class Rollout {
   }
 
   /**
-   * Returns {@link #changes} plus the shipped changes that do not count: promotions, backports, and
-   * direct commits that revert a pull request.
+   * Returns {@link #changes} plus the shipped changes that the metrics leave out: promotions,
+   * backports, and direct commits that revert a pull request.
    */
   public List<Change> linked() {
     return linked;

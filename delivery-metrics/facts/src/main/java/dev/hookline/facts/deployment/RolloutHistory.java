@@ -56,8 +56,8 @@ public final class RolloutHistory {
   /**
    * Returns the rollouts of a service.
    *
-   * @param previous the history from the last update, or null. It is extended and returned if the
-   *     service has only gained later deployments and nothing else that it depends on has changed.
+   * @param previous the history from the last update, or null. If the service has only gained later
+   *     deployments, this instance may be extended and returned.
    */
   public static RolloutHistory of(Service service, @Nullable RolloutHistory previous) {
     List<Deployment> live = service.deployments().stream().filter(Deployment::isLive).toList();
@@ -78,14 +78,18 @@ public final class RolloutHistory {
     return linker.links;
   }
 
-  /** Returns a new set of the indexes of the changes that the service has shipped. */
+  /**
+   * Returns a new set with the {@link Change#index indexes} of the changes that the service has
+   * shipped.
+   */
   public BitSet linked() {
     return (BitSet) linker.linked.clone();
   }
 
   /**
-   * Returns whether the service deploys the changes merged into a branch. Once it has a rollout,
-   * this holds for the default branch and for any branch from which it has shipped a change.
+   * Returns whether the service deploys the changes that are merged into a branch. This is true of
+   * the default branch and of any branch from which the service has shipped a change, but false for
+   * all branches before the first rollout.
    */
   public boolean ships(String branch) {
     return !all.isEmpty()
@@ -93,7 +97,6 @@ public final class RolloutHistory {
             || linker.branches.contains(branch));
   }
 
-  /** Returns the service. */
   public Service service() {
     return service;
   }
@@ -128,8 +131,8 @@ public final class RolloutHistory {
   }
 
   /**
-   * Returns whether this history can be extended to the given deployments, which requires that they
-   * start with the successful deployments that it already has.
+   * Returns whether this history can be extended to {@code live} rather than rebuilt. The list must
+   * start with the deployments that the history already contains.
    */
   private boolean canGrowInto(List<Deployment> live) {
     if (live.size() < successes.size()) {
@@ -144,7 +147,10 @@ public final class RolloutHistory {
     return known.equals(live.subList(0, known.size()));
   }
 
-  /** Appends later successful deployments, and records the lookups that the result depends on. */
+  /**
+   * Appends later successful deployments, and records which data was read, so that {@link
+   * #isStillValid} can detect when it changes.
+   */
   private void append(List<Deployment> later) {
     if (!later.isEmpty()) {
       lookups = lookups.plus(flow().record(() -> addAll(later)));

@@ -53,7 +53,7 @@ public final class Service {
     return name;
   }
 
-  /** Returns the team that owns it; empty if there is none. */
+  /** Returns the team that owns this service; empty if there is none. */
   public String team() {
     return team;
   }
@@ -100,12 +100,15 @@ public final class Service {
         .toHexDigits(hash.getMostSignificantBits() ^ hash.getLeastSignificantBits());
   }
 
-  /** Returns the changes of its repository. */
+  /** Returns all changes of this service's repository, including those of other services. */
   public ChangeRegistry changes() {
     return changes;
   }
 
-  /** Returns all its deployments, in the order of their success. */
+  /**
+   * Returns all deployments of this service, sorted by their first success, with unsuccessful
+   * deployments last.
+   */
   public List<Deployment> deployments() {
     return deployments;
   }
@@ -118,7 +121,9 @@ public final class Service {
     return covers(change.index());
   }
 
-  /** Returns whether it would cover a change with these {@link Change#paths paths}. */
+  /**
+   * Returns whether a change with these {@link Change#paths paths} would belong to this service.
+   */
   public boolean coversPaths(List<String> paths) {
     return (directories.isEmpty() || paths.isEmpty() || paths.stream().anyMatch(this::touches))
         && excluded.stream().noneMatch(other -> other.coversPaths(paths));
@@ -142,7 +147,10 @@ public final class Service {
     return (BitSet) covered.clone();
   }
 
-  /** Returns a value that is equal for two services with the same name, team and paths. */
+  /**
+   * Returns a value for comparing two versions of a service, made of its name, its team, its paths
+   * and the services whose changes it excludes.
+   */
   public List<Object> outline() {
     return List.of(name, team, directories, excluded.stream().map(Service::outline).toList());
   }

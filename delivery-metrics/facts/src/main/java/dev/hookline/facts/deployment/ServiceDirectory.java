@@ -22,15 +22,15 @@ import java.util.stream.Stream;
  */
 public final class ServiceDirectory {
   /**
-   * The placeholder key for an unknown repository, which is also the name of that placeholder's
-   * scope.
+   * The key that stands for an unknown repository. It is also the name of the scope for incidents
+   * and deployments that match no repository.
    */
   public static final String UNKNOWN = "";
 
   /**
-   * The prefix of each candidate repository key in a report's {@code repository} field. If a report
-   * names no repository, the fact store fills the field with the keys of the repositories that
-   * contain the reported commit, each preceded by this string. No repository name contains this
+   * Precedes each candidate repository key in {@link DeploymentReport#repository}. If a report
+   * names no repository, the fact store fills that field with the repositories that contain the
+   * reported commit, as in {@code " in github:12 in github:34"}. No repository name contains this
    * string.
    */
   public static final String HOLDER = " in ";
@@ -61,7 +61,7 @@ public final class ServiceDirectory {
   private final NameIndex<String> parents = new NameIndex<>("parent");
 
   /**
-   * Indexes the repositories of an organisation, and the services that the API reports.
+   * Indexes the repositories of an organisation, and the services that deployment reports name.
    *
    * @param repositories one object for each name that a repository has had
    * @param reports one report for each pair of service and repository is enough
@@ -88,7 +88,10 @@ public final class ServiceDirectory {
         reports.stream().filter(report -> !report.status().equals("void")).toList());
   }
 
-  /** Returns a directory of the same catalog with other repositories and reports. */
+  /**
+   * Returns a directory with the same catalog, but with the given repositories and deployment
+   * reports.
+   */
   public ServiceDirectory with(RepositoryNames newNames, Collection<DeploymentReport> reports) {
     return new ServiceDirectory(writtenCatalog, newNames, reports, catalogServicesByName);
   }
@@ -141,22 +144,21 @@ public final class ServiceDirectory {
     return source + ":" + repoId;
   }
 
-  /** Returns the index of the repositories' names. */
   public RepositoryNames repositoryNames() {
     return names;
   }
 
   /**
-   * Returns the catalog, with renamed repositories under their current names. This call is not
-   * recorded as a lookup.
+   * Returns the catalog, with renamed repositories under their current names. The read is not
+   * recorded in {@code Lookups}, so it does not cause a recomputation when a repository is renamed.
    */
   public Catalog catalog() {
     return catalog;
   }
 
   /**
-   * Returns the indexes behind all lookups except those of {@link #repositoryNames}, so that two
-   * versions can be compared.
+   * Returns the indexes behind all lookups except those of {@link #repositoryNames}. Comparing them
+   * with those of an earlier instance shows which names now resolve differently.
    */
   public List<NameIndex<?>> indexes() {
     return List.of(
@@ -172,8 +174,9 @@ public final class ServiceDirectory {
   }
 
   /**
-   * Returns the deployment rules for a repository's current name. It works like {@link
-   * Catalog#rulesFor}, but records the lookup.
+   * Returns the deployment rules for a repository's current name. Unlike {@link Catalog#rulesFor},
+   * it records the read in {@code Lookups}, so that the caller is recomputed when the result
+   * changes.
    */
   public List<Catalog.Rule> rulesFor(String repository) {
     List<Catalog.Rule> rules = rulesByName.get(lower(repository));
@@ -228,7 +231,8 @@ public final class ServiceDirectory {
 
   /**
    * Resolves a service name from another tool, such as PagerDuty. Returns the catalog services with
-   * this name or alias, or else the service that deployment reports call by this name.
+   * this name or alias. If there are none, returns the name itself if deployment reports use it, or
+   * else an empty list.
    */
   public List<String> servicesCalled(String name) {
     List<String> listed = catalogServicesCalled(name);
@@ -239,8 +243,8 @@ public final class ServiceDirectory {
   }
 
   /**
-   * Returns the service of a report: the catalog's name if exactly one catalog service matches, and
-   * otherwise the name given in the report.
+   * Returns the service name for a deployment report: the catalog's name if exactly one catalog
+   * service matches, and otherwise the name given in the report.
    */
   public String serviceOf(DeploymentReport report) {
     List<String> listed = catalogServicesCalled(report.service());
@@ -258,10 +262,10 @@ public final class ServiceDirectory {
   }
 
   /**
-   * Returns the repository key for a report. It is resolved by name if possible, or else is the
-   * only repository that contains the reported commit. If the commit does not decide either, the
-   * repository inferred for the service's other reports is used, so that the service keeps a single
-   * history.
+   * Returns the key of the repository that a deployment report belongs to, or {@link #UNKNOWN}. The
+   * repository and service names in the report are tried first, and then the only repository that
+   * contains the reported commit. The last resort is the repository inferred for the service's
+   * other reports, so that the service keeps a single history.
    */
   String repositoryOf(DeploymentReport report) {
     List<String> holders = holdersOf(report);
@@ -290,8 +294,9 @@ public final class ServiceDirectory {
   }
 
   /**
-   * Returns the repository that a report names. If that repository is unknown or holds the
-   * service's manifests, returns the service's own repository, or else {@code fallback}.
+   * Returns the key of the repository that a deployment report names. If that repository is unknown
+   * or only holds the service's manifests, returns the repository with the service's code, or else
+   * {@code fallback}.
    */
   private String repositoryByName(DeploymentReport report, String fallback) {
     String service = lower(serviceOf(report));
@@ -320,7 +325,10 @@ public final class ServiceDirectory {
     return text.toLowerCase(Locale.ROOT);
   }
 
-  /** Puts two repositories into one scope, and returns the first key that is not unknown. */
+  /**
+   * Puts two repositories into one scope, unless either is {@link #UNKNOWN}. Returns {@code first},
+   * or {@code second} if the first is unknown.
+   */
   private String join(String first, String second) {
     if (first.equals(UNKNOWN) || second.equals(UNKNOWN)) {
       return first.equals(UNKNOWN) ? second : first;

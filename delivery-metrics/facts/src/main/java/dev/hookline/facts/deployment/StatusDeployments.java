@@ -21,7 +21,7 @@ import java.util.function.Supplier;
 final class StatusDeployments {
   private static final Set<String> FAILURES = Set.of("failure", "error");
 
-  /** The state that means only that a newer deployment has replaced this deployment. */
+  /** The deployment state which means only that a newer deployment has replaced this one. */
   private static final String INACTIVE = "inactive";
 
   private static final Comparator<DeploymentStatus> STATUS_ORDER =
@@ -49,8 +49,8 @@ final class StatusDeployments {
   }
 
   /**
-   * Returns a supplier of the current deployments, sorted by {@link Deployment#ORDER}. Each
-   * deployment is derived once, when the rule runs for its first status.
+   * Returns a supplier of the deployments that the repository's deployment statuses currently
+   * describe, sorted by {@link Deployment#ORDER}.
    */
   static Supplier<List<Deployment>> find(
       History history,

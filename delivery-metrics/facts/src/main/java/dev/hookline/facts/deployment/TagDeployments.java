@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 /**
  * Implements the {@code by: tag} and {@code by: release} rules. Pre-releases are marked as not
- * production, unless a pattern asks for them.
+ * production, unless a pattern such as {@code v*-rc*} selects them explicitly.
  */
 final class TagDeployments {
   private static final String PRE_RELEASE = "pre-release";

@@ -34,8 +34,8 @@ public final class TagFamily {
   private static final Duration RECENT = Duration.ofDays(365);
 
   /**
-   * The minimum number of recent releases. The period is extended to include this many, so that a
-   * single stray tag cannot decide the main family.
+   * The minimum number of recent releases. The {@link #RECENT} period is extended to include this
+   * many, so that a single stray tag cannot decide the main tag family.
    */
   private static final int MIN_RECENT_RELEASES = 3;
 
@@ -56,8 +56,8 @@ public final class TagFamily {
   }
 
   /**
-   * Returns the families, with the main family first. Among the families with recent releases, the
-   * first of these is the main family:
+   * Groups a repository's tags into families, and returns the main family first. Among the families
+   * with recent releases, the order of preference is:
    *
    * <ol>
    *   <li>the repository's own family, such as v1.2, or shop-1.2 and {@code @acme/shop@1.2} in
@@ -67,7 +67,7 @@ public final class TagFamily {
    *   <li>the family with the highest number of recent releases.
    * </ol>
    *
-   * @param repository its full name
+   * @param repository the repository's full name
    * @param tagTimes the time of each tag, by name
    */
   public static List<TagFamily> allOf(String repository, Map<String, Instant> tagTimes) {
@@ -107,8 +107,9 @@ public final class TagFamily {
   }
 
   /**
-   * Returns the names of its tags, newest first. A tag with a suffix, such as v1.2-broken, is left
-   * out unless most tags have a suffix, such as 4.1.Final.
+   * Returns the names of this family's tags, newest first. Tags with a suffix, such as {@code
+   * v1.2-broken}, are left out unless most tags have one, as in a project that tags {@code
+   * 4.1.Final}.
    */
   public List<String> tags() {
     List<Member> plain = members.stream().filter(member -> member.version().isPlain()).toList();
@@ -116,7 +117,7 @@ public final class TagFamily {
         .stream().map(Member::name).toList();
   }
 
-  /** Returns patterns that match its tags, and no tag of another family. */
+  /** Returns patterns that match this family's tags, and no tag of another family. */
   public List<String> patterns() {
     List<String> ownGlobs = globs(members);
     Patterns ownPatterns = Patterns.of(ownGlobs, List.of());
@@ -135,7 +136,10 @@ public final class TagFamily {
     return Stream.concat(excluded.stream().map(glob -> "!" + glob), ownGlobs.stream()).toList();
   }
 
-  /** Returns the entry of the catalog's {@code deployments} that counts this family, as YAML. */
+  /**
+   * Returns the entry of the catalog's {@code deployments} that counts this family's tags as
+   * deployments, as YAML.
+   */
   public String rule(String repository) {
     return rule(repository, patterns());
   }
@@ -163,9 +167,10 @@ public final class TagFamily {
   }
 
   /**
-   * Returns the product names that other families extend, such as tokio for tokio-util. A name
-   * qualifies only if most of the recent releases start with it, because otherwise a pair such as
-   * plugin and plugin-old would outrank the main product.
+   * Returns the product names that other products' names start with, such as {@code tokio} for
+   * {@code tokio-util}. A name qualifies only if most of the recent releases start with it.
+   * Otherwise a minor pair such as {@code plugin} and {@code plugin-old} would outrank the main
+   * product.
    */
   private static Set<String> stemsOf(List<Member> releases, Instant since) {
     List<String> recent =

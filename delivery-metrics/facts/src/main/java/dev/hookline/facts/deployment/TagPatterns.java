@@ -24,14 +24,17 @@ public record TagPatterns(Patterns pattern, List<Catalog.Service> services) {
     return pattern.isEmpty() || pattern.matches(tag);
   }
 
-  /** Returns whether a tag is a pre-release that no pattern asks for. */
+  /**
+   * Returns whether a tag is a pre-release that must not count as a deployment, because no pattern
+   * such as {@code v*-rc*} selects it explicitly.
+   */
   public boolean isPreRelease(String tag) {
     return preRelease(tag).isPresent() && !asksForPreRelease(tag);
   }
 
   /**
-   * Returns whether a tag is a pre-release whose marker word, such as rc, occurs in a pattern that
-   * matches the tag.
+   * Returns whether a tag is a pre-release whose marker word, such as {@code rc}, occurs in a
+   * pattern that matches the tag.
    */
   boolean asksForPreRelease(String tag) {
     return preRelease(tag)

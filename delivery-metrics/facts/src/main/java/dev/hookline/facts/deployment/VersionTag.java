@@ -30,16 +30,16 @@ public record VersionTag(String prefix, String version, String suffix) {
           .thenComparing(tag -> numbers(tag.suffix), Arrays::compare);
 
   /**
-   * Matches a version with several numbers, as in go1.21 and curl-8_5_0. In web3-1.0, the 3 is part
-   * of the name.
+   * Matches a version with several numbers, as in {@code go1.21} and {@code curl-8_5_0}. In {@code
+   * web3-1.0}, the 3 is part of the name.
    */
   private static final Pattern SEVERAL_NUMBERS =
       Pattern.compile(
           "\\d+(?:\\.\\d+)+|(?<![a-uw-z\\d])\\d+([_-])\\d+(?:\\1\\d+)*(?![.\\d]*\\.\\d)");
 
   /**
-   * Matches a version with a single number, as in v2rc1 and live-7, but not digits in a commit
-   * hash.
+   * Matches a version with a single number, as in {@code v2rc1} and {@code live-7}, but not digits
+   * in a commit hash.
    */
   private static final Pattern ONE_NUMBER =
       Pattern.compile("(?<=v)(?<![a-z]v)\\d+|(?<![a-z\\d])\\d+(?![a-z\\d])");
@@ -66,12 +66,15 @@ public record VersionTag(String prefix, String version, String suffix) {
                     name.substring(version.end())));
   }
 
-  /** Returns whether a word such as rc or beta follows the version. */
+  /** Returns whether a word such as {@code rc} or {@code beta} follows the version. */
   public boolean isPreRelease() {
     return !preReleaseWords().isEmpty();
   }
 
-  /** Returns whether a pattern has the word that makes this tag a pre-release. */
+  /**
+   * Returns whether a pattern contains the word that makes this tag a pre-release, such as {@code
+   * rc}.
+   */
   boolean hasPreReleaseWordIn(Glob glob) {
     // Skip the tag's prefix: in next-*, "next" is a package name and not a pre-release word.
     String pattern = glob.text().toLowerCase(Locale.ROOT);
@@ -81,7 +84,8 @@ public record VersionTag(String prefix, String version, String suffix) {
   }
 
   /**
-   * Returns the product name before the version: cart for cart-v1.2, and an empty string for v1.2.
+   * Returns the product name before the version: {@code cart} for {@code cart-v1.2}, and an empty
+   * string for {@code v1.2}.
    */
   String product() {
     int end = prefix.length();
@@ -95,14 +99,14 @@ public record VersionTag(String prefix, String version, String suffix) {
   }
 
   /**
-   * Returns whether the tag has a plain counter instead of a version, such as build-7. With a v, as
-   * in v7, a single number is a version.
+   * Returns whether the tag has a plain counter instead of a version, such as {@code build-7}. A
+   * single number after a {@code v}, as in {@code v7}, is a version.
    */
   public boolean isCounter() {
     return NUMBER.matcher(version).matches() && !prefix.endsWith("v");
   }
 
-  /** Returns whether the tag has no suffix other than build metadata such as +b7. */
+  /** Returns whether the tag has no suffix other than build metadata such as {@code +b7}. */
   boolean isPlain() {
     return suffix.isEmpty() || suffix.startsWith("+");
   }

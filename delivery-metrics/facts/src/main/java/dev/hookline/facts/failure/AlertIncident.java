@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
 public final class AlertIncident {
 
   /**
-   * The maximum assumed duration of an alert that has no resolved notification. A silenced alert
-   * never gets one.
+   * The longest time that an alert is assumed to last if no "resolved" notification arrives, as
+   * happens when the alert is silenced.
    */
   private static final Duration UNRESOLVED_DURATION = Duration.ofHours(24);
 
@@ -110,7 +110,7 @@ public final class AlertIncident {
     return List.of(suspects, suspects.isEmpty() ? lowerName : "");
   }
 
-  /** Returns its alerts, oldest first. */
+  /** Returns the alerts of this incident, oldest first. */
   public List<ServiceAlert> alerts() {
     return Collections.unmodifiableList(alerts);
   }
@@ -132,8 +132,9 @@ public final class AlertIncident {
   }
 
   /**
-   * Returns whether this incident has ended by the given time. If it is only assumed to end with a
-   * rollout, an alert that starts at that exact moment begins a new incident.
+   * Returns whether an alert that starts at the given time is too late to join this incident. An
+   * alert that starts exactly at the incident's end still joins it if the incident was resolved,
+   * but not if the end is only assumed.
    */
   private boolean isOverAt(Instant time) {
     return isResolved ? time.isAfter(endsAt) : !time.isBefore(endsAt);

@@ -69,8 +69,8 @@ public final class CorrectionLookup {
   }
 
   /**
-   * Returns the first correction of an incident, or null. A correction with a {@code caused_by}
-   * deployment is skipped unless that matches exactly one deployment.
+   * Returns the catalog's first correction for an incident, or null. A correction is skipped if its
+   * {@code caused_by} matches no deployment, or several.
    */
   @Nullable Correction of(IncidentCandidate incident) {
     IncidentFact.Ids ids = incident.ids();

@@ -37,7 +37,6 @@ public final class HotfixFinder {
   private final ChangeRegistry changes;
   private final Supplier<List<Change>> hotfixes;
 
-  /** Finds the hotfixes among the changes of a repository. */
   public HotfixFinder(ChangeRegistry changes, Patterns patterns) {
     this.changes = changes;
     this.hotfixes = changes.all().filter(change -> isHotfix(change, patterns)).sorted(Change.ORDER);
@@ -91,8 +90,8 @@ public final class HotfixFinder {
   }
 
   /**
-   * Returns whether a hotfix ships anything new. A promotion or a backport only carries other
-   * changes, which may already be live.
+   * Returns whether a hotfix ships anything that was not live before. It may not if it is a
+   * promotion or a backport, which only carries other changes to another branch.
    */
   private boolean bringsNewWork(Change hotfix, Map<Change, DeploymentLink> links) {
     Rollout rollout = links.get(hotfix).rollout();

@@ -24,7 +24,8 @@ public final class IncidentAttributor {
   /**
    * An incident's cause, or why it has none.
    *
-   * @param correction the reason of the correction that decided; null if the rules decided
+   * @param correction the reason given by the catalog correction that set the cause; null if there
+   *     is none
    */
   private record Verdict(
       @Nullable Cause cause, @Nullable String whyNot, @Nullable String correction) {
@@ -53,8 +54,8 @@ public final class IncidentAttributor {
   }
 
   /**
-   * Attributes an incident to the rollout that caused it, if any, remembers the result, and returns
-   * the incident's row.
+   * Finds the rollout that caused an incident, if any, and returns the incident's fact row. The
+   * cause is remembered for evaluating that rollout's outcome.
    */
   public IncidentFact attach(String org, IncidentCandidate reported) {
     Correction correction = corrections.of(reported);
@@ -151,8 +152,8 @@ public final class IncidentAttributor {
   }
 
   /**
-   * Returns the rollout that the incident names, or else the last rollout before the incident,
-   * ignoring the incident window. Returns null if there is neither.
+   * Returns the rollout that the incident names as its cause, or else the last rollout before the
+   * incident, however long ago that was. Returns null if there is neither.
    */
   private @Nullable Cause namedOrLastRollout(
       IncidentCandidate incident, List<RolloutHistory> suspects) {

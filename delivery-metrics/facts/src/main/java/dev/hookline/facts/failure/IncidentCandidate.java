@@ -16,9 +16,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An incident before it is attributed to a rollout, in a common form for all sources: issues,
- * on-call tools, alerts and the API.
+ * on-call tools, alerts and Hookline's reporting API.
  *
- * @param words its title, labels and components, which {@code incidents.external} may match
+ * @param words its title, labels and Jira components, which are matched against the catalog's
+ *     {@code incidents.external}
  * @param reworkUntil the time until which rollouts count as rework: when the incident was resolved,
  *     or else its assumed end; null if it has neither
  * @param namedDeployment the id of the deployment that the incident names as its cause; may be
@@ -92,7 +93,7 @@ public record IncidentCandidate(
         incident.urgency().equals("low") ? "low urgency" : null);
   }
 
-  /** Creates an incident from a report to the API. */
+  /** Creates an incident from one that was sent to Hookline's reporting API. */
   public static IncidentCandidate of(IncidentReport report, Suspects suspects) {
     return new IncidentCandidate(
         idsOf(report, report.id(), report.id(), "incident:" + report.id(), report.url()),

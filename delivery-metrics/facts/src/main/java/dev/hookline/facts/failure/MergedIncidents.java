@@ -47,8 +47,8 @@ public final class MergedIncidents {
   }
 
   /**
-   * Returns a copy of an incident with {@code mergedInto} cleared. If the incident was merged, the
-   * copy has the resolution time of the incident that it ended up in.
+   * Returns a copy of an incident with {@code mergedInto} cleared. If the incident was merged into
+   * another, the copy has the resolution time of that other incident, following further merges.
    */
   public Incident resolve(Incident incident) {
     Incident target = incident;

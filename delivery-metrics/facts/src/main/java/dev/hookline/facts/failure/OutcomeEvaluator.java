@@ -55,12 +55,10 @@ public final class OutcomeEvaluator {
     addRolloutsDuringFailures(rollouts.all());
   }
 
-  /** Returns the rollouts that failed. */
   public Set<Rollout> failed() {
     return failed;
   }
 
-  /** Returns the outcome of one of the rollouts. */
   public Outcome of(Rollout rollout) {
     String failure = failureOf(rollout);
     Instant recoveredAt =
@@ -100,9 +98,9 @@ public final class OutcomeEvaluator {
   }
 
   /**
-   * Marks each hotfix rollout as rework, and the rollout before it as failed if that is within the
-   * window. A preceding rollback is not marked, because the hotfix repairs the rollout that was
-   * rolled back.
+   * Marks each rollout that ships a hotfix as rework. The preceding rollout is marked as failed if
+   * the hotfix followed it within {@code window}. A preceding rollback is not marked, because the
+   * hotfix repairs the rollout that was rolled back.
    */
   private void addHotfixes(List<Rollout> rollouts, Set<Rollout> withHotfix, Duration window) {
     rework.addAll(withHotfix);
@@ -122,8 +120,8 @@ public final class OutcomeEvaluator {
   }
 
   /**
-   * Collects the failed rollouts, and marks as rework every rollout from the time a failure was
-   * noticed up to and including its recovery.
+   * Collects the failed rollouts. Each later rollout is marked as rework if it happened after a
+   * failure was noticed, and no later than the recovery from that failure.
    */
   private void addRolloutsDuringFailures(List<Rollout> rollouts) {
     int[] openFailuresDelta = new int[rollouts.size() + 1];
@@ -179,7 +177,10 @@ public final class OutcomeEvaluator {
         .reduce(rollout.failedAt(), Timeline::min);
   }
 
-  /** Returns the time of the earliest recovery. */
+  /**
+   * Returns when a failed rollout recovered, which is the earliest of its rollback, its revert, its
+   * hotfix and {@link #resolvedAt}; {@code NEVER} if it has not recovered.
+   */
   private Instant recoveredAt(Rollout rollout, Function<IncidentCandidate, Instant> endOf) {
     return Stream.of(
             rollout.rolledBackAt(),

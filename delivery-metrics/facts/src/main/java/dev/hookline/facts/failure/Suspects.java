@@ -30,16 +30,17 @@ public record Suspects(
   private static final Suspects AMBIGUOUS = new Suspects(UNKNOWN, List.of(), UNKNOWN, true);
 
   /**
-   * Finds the services of an issue. The first of these sources that gives a service decides:
+   * Finds the services that an issue is about. The first of these sources that yields a service
+   * decides:
    *
    * <ol>
-   *   <li>the labels and components that each fit exactly one service;
+   *   <li>the labels and Jira components that each match exactly one service;
    *   <li>the Jira project, or the issue's repository;
-   *   <li>a component with the name of a repository.
+   *   <li>a Jira component with the name of a repository.
    * </ol>
    *
-   * <p>If a label or component fits several services, the project or repository decides only if it
-   * has no more than one service in the catalog.
+   * <p>If a label or component matches several services, the result is ambiguous unless the project
+   * or repository narrows it down to one.
    */
   public static Suspects ofIssue(Issue issue, ServiceDirectory directory) {
     List<List<String>> servicesPerName =
@@ -74,7 +75,10 @@ public record Suspects(
         directory);
   }
 
-  /** Resolves a name to a service, or else to a repository by its full or short name. */
+  /**
+   * Returns the suspects for a service name in an incident: the service with that name, or else the
+   * repository with that full or short name.
+   */
   public static Suspects ofService(String name, ServiceDirectory directory) {
     List<String> services = directory.servicesCalled(name);
     if (services.isEmpty()) {
@@ -117,7 +121,10 @@ public record Suspects(
     return new Suspects(directory.scopeOf(key), List.of(), key, false);
   }
 
-  /** Returns whether the incident matched neither a service nor a repository. */
+  /**
+   * Returns whether nothing is suspected, because the incident matched no service or repository, or
+   * because its service name is ambiguous.
+   */
   public boolean isEmpty() {
     return services.isEmpty() && repository.equals(UNKNOWN);
   }

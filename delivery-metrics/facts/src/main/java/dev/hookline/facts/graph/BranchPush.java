@@ -11,7 +11,7 @@ import java.util.List;
  * @param before the branch's commit before the push; empty if the branch is new or that commit is
  *     unknown
  * @param after the branch's commit afterwards; never empty
- * @param commits the listed commits, oldest first
+ * @param commits the commits that the push event lists, oldest first
  * @param sequence the position among pushes that have the same timestamp
  */
 public record BranchPush(
@@ -50,7 +50,7 @@ public record BranchPush(
         Integer.MAX_VALUE + request.latest().number());
   }
 
-  /** Returns the position of a commit in the list; -1 if the push does not list it. */
+  /** Returns the position of a commit in {@link #commits}; -1 if the push does not list it. */
   public int positionOf(String sha) {
     int position = commits.size() - 1;
     while (position >= 0 && !commits.get(position).sha().equals(sha)) {

@@ -15,10 +15,10 @@ import java.util.function.Supplier;
  * but not their parent.
  *
  * <p>A branch is long-lived if it is the default branch or a release branch, or if pull requests
- * were merged into it. Its guessed starting point becomes an edge of the commit graph. Any other
- * branch is a topic branch and gets no such edge, because the push that merges it lists its commits
- * anyway. The starting point of a topic branch matters only if the branch itself is deployed, as
- * with a hotfix.
+ * were merged into it. The guessed starting point of such a branch becomes an edge of the commit
+ * graph. Any other branch is a topic branch and gets no such edge, because the push that merges it
+ * lists its commits anyway. The starting point of a topic branch matters only if the branch itself
+ * is deployed, as with a hotfix.
  */
 public final class BranchStarts {
 
@@ -109,8 +109,9 @@ public final class BranchStarts {
   }
 
   /**
-   * Collects the evidence about where a topic branch starts. Its base is taken from the first pull
-   * request event for the branch at or after {@code at}, or else is the default branch.
+   * Collects the evidence about where a topic branch starts. The base branch is taken from the
+   * first pull request event for {@code branch} at or after {@code at}. Without such an event, the
+   * default branch is assumed.
    */
   UnknownStart unknownStart(String branch, Instant at) {
     Optional<PullRequestChange> next =

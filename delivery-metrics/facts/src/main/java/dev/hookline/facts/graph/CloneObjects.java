@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  */
 public final class CloneObjects {
 
-  /** The source of the objects that are read from a clone. */
+  /** The value of {@code source} for the objects that are read from a git clone. */
   public static final String SOURCE = "git";
 
   /**
@@ -89,8 +89,9 @@ public final class CloneObjects {
   }
 
   /**
-   * Returns the gaps left by shallow clones. Each key is a missing commit, and its value is the tip
-   * of an earlier import that the missing commit probably contains.
+   * Returns the places where the history of a shallow clone ends. Each key is the hash of a missing
+   * parent commit, and its value is the tip of an earlier import that the missing commit probably
+   * descends from.
    */
   Map<String, String> gaps() {
     return gaps;
@@ -123,8 +124,8 @@ public final class CloneObjects {
   }
 
   /**
-   * Returns the tip of the last import. If an earlier import was ahead of that tip, the last clone
-   * was stale, and the earlier tip wins.
+   * Returns the default branch's tip from the last import. If the tip from an earlier import
+   * descends from that commit, the last clone was stale, and the earlier import's tip is returned.
    */
   private String newestTip(List<String> tips) {
     Map<String, List<String>> children = new HashMap<>();
@@ -146,8 +147,8 @@ public final class CloneObjects {
   }
 
   /**
-   * Finds the places where a shallow clone ends before reaching the tip of an earlier import. These
-   * are treated as gaps in the history rather than as force pushes.
+   * Finds the places where a shallow clone's history ends before reaching the tip of an earlier
+   * import. The commits in between are assumed to be missing, rather than removed by a force push.
    */
   private void findGaps(List<String> tips) {
     Set<String> seen = new HashSet<>();

@@ -23,16 +23,16 @@ import org.jspecify.annotations.Nullable;
  * either certain or guessed. The graph may have cycles, because it is built from unverified webhook
  * data.
  *
- * <p>Lookups are recorded in the dataflow, so a rule that queries a commit is rerun when that
- * commit or one of its ancestors changes.
+ * <p>Lookups are recorded in the {@link Dataflow}, which reruns the code that queried a commit when
+ * that commit or one of its ancestors changes.
  */
 public final class CommitGraph {
   /** The minimum length of an abbreviated hash. */
   private static final int MIN_HASH_LENGTH = 7;
 
   /**
-   * The limit on the commits visited by all cycle checks of one update. Once it is reached, gaps
-   * that would need a check are not bridged.
+   * The maximum number of commits that the cycle checks of one update may visit. Beyond it, no
+   * guessed edge that would need such a check is added across unreported pushes.
    */
   private static final long MAX_GAP_VISITS = 20_000_000;
 
@@ -166,8 +166,8 @@ public final class CommitGraph {
   }
 
   /**
-   * Marks the given commits and their descendants as changed, so that the rules that queried them
-   * are rerun. Clears {@code commits}.
+   * Marks the given commits and their descendants as changed, so that the {@link Dataflow} reruns
+   * the code that queried them. Clears {@code commits}.
    */
   public void invalidate(BitSet commits) {
     if (!commits.isEmpty()) {
@@ -219,8 +219,8 @@ public final class CommitGraph {
   }
 
   /**
-   * Finishes an update of the edges by recomputing the ranks and deciding again which gaps
-   * (unreported pushes) are bridged with a guessed edge.
+   * Finishes an update of the edges. It recomputes the topological {@link Ranks}, and decides again
+   * which gaps (unreported pushes) get a guessed edge.
    */
   private void complete() {
     if (changed.isEmpty()) {
@@ -237,14 +237,20 @@ public final class CommitGraph {
     invalidate(changed);
   }
 
-  /** Computes the ranks as if every gap were bridged. They remain valid if only some gaps are. */
+  /**
+   * Computes the topological {@link Ranks} as if every gap of unreported pushes had a guessed edge.
+   * The ranks remain valid if only some gaps get one.
+   */
   private void rankAsIfBridged(List<Edge> allGaps) {
     allGaps.forEach(gap -> link(gap, true));
     ranks = new Ranks(edges, hashes.size());
     allGaps.forEach(gap -> link(gap, false));
   }
 
-  /** Adds a guessed edge across each gap, oldest first, unless the edge might create a cycle. */
+  /**
+   * Adds a guessed edge across each gap of unreported pushes, oldest first, unless the edge might
+   * create a cycle.
+   */
   private void bridge(List<Edge> allGaps) {
     bridges = new HashSet<>();
     lastSearch = new long[hashes.size()];

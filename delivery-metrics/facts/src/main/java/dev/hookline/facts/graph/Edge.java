@@ -29,7 +29,7 @@ record Edge(String sha, String contained, Basis basis, @Nullable Instant gapAt) 
       this.code = code;
     }
 
-    /** Packs this basis and the index of the contained commit into one number. */
+    /** Packs this constant and the index of the edge's target commit into one {@code int}. */
     int pack(int target) {
       return target << 2 | code;
     }

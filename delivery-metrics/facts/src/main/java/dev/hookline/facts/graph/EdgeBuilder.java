@@ -24,7 +24,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class EdgeBuilder {
 
-  /** The maximum number of imported first parents to follow when narrowing a gap between pushes. */
+  /**
+   * The maximum number of first parents to follow through imported commits when looking for the
+   * commits of unreported pushes.
+   */
   private static final int MAX_IMPORTED_GAP = 1_000;
 
   /** The maximum number of pushes to search backwards for the base of a series of force pushes. */
@@ -154,8 +157,9 @@ final class EdgeBuilder {
 
   /**
    * Returns whether a push without the {@code forced} flag can be trusted to be a fast-forward.
-   * GitLab and Gitea never set the flag, so their pushes are trusted only if they merge a pull
-   * request, or go to a shared branch and do not look forced.
+   * GitLab and Gitea never set the flag. Their pushes are therefore trusted only if they merge a
+   * pull request, or if they go to a {@linkplain BranchStarts#isShared shared branch} and do not
+   * look forced.
    */
   private boolean isKnownNotForced(BranchPush push) {
     return marksForcePushes
@@ -202,9 +206,9 @@ final class EdgeBuilder {
 
   /**
    * Adds a guessed edge from each new commit of a push to the commit listed before it. If the push
-   * includes a merge, only the merge commits of pull requests are chained, because the other
-   * commits come from another branch. Commits from a merge queue are chained too, although they are
-   * not new.
+   * includes a merge, only the merge commits of pull requests get such edges, because the other
+   * commits come from another branch. Commits from a merge queue get them too, although an earlier
+   * push already listed them.
    */
   private void guessOrder(BranchPush push, String start, Basis startBasis) {
     boolean hasMerge = hasMerge(push);
@@ -234,8 +238,8 @@ final class EdgeBuilder {
   }
 
   /**
-   * Returns whether a push includes a merge commit. Besides its parents or subject, a merge commit
-   * is recognised by being listed after the head of its pull request.
+   * Returns whether a push includes a merge commit. A merge commit is recognised by its parents, by
+   * its subject, or by being listed after the head commit of the pull request that it merged.
    */
   private boolean hasMerge(BranchPush push) {
     Set<String> listed = new HashSet<>();
@@ -288,7 +292,7 @@ final class EdgeBuilder {
   }
 
   /**
-   * Records a gap of unreported pushes between two commits. If imported parents cover part of the
+   * Records a gap of unreported pushes between two commits. If imported commits cover part of the
    * gap, only the remaining part is recorded.
    */
   private void addGap(Instant at, String later, String earlier) {
@@ -307,8 +311,8 @@ final class EdgeBuilder {
   }
 
   /**
-   * Adds guessed edges across the gaps of shallow clones, and from the first reported push to the
-   * clone's tip if the clone ends before that push.
+   * Adds guessed edges where the history of a shallow clone ends. If the clone is older than the
+   * first reported push to the default branch, also adds one from that push to the clone's tip.
    */
   private void addClone(CloneObjects git, String defaultBranch) {
     git.gaps().forEach((sha, earlierTip) -> guess(sha, earlierTip, Basis.ORDER));
@@ -334,8 +338,8 @@ final class EdgeBuilder {
   }
 
   /**
-   * Registers a commit with an edge to itself, unless the hash is empty or the previous edge
-   * already includes the commit.
+   * Makes a commit known to the graph by adding an edge from the commit to itself. Does nothing if
+   * the hash is empty, or the last added edge already mentions the commit.
    */
   private void addCommit(String sha) {
     Edge last = found.isEmpty() ? null : found.get(found.size() - 1);

@@ -40,7 +40,6 @@ public final class History {
     this.graph = graph;
   }
 
-  /** Derives the history from a repository's objects. */
   public static History of(RepositoryObjects objects, Predicate<Push> isByBot, Catalog catalog) {
     String defaultBranch = objects.defaultBranch();
     CloneObjects git = objects.readClone();
@@ -54,7 +53,6 @@ public final class History {
     return new History(objects, defaultBranch, git, log, requests, branches, starts, graph);
   }
 
-  /** Returns the repository's objects. */
   public RepositoryObjects repository() {
     return repository;
   }
@@ -74,7 +72,6 @@ public final class History {
     return log;
   }
 
-  /** Returns the repository's pull requests. */
   public PullRequestIndex requests() {
     return requests;
   }
@@ -89,12 +86,10 @@ public final class History {
     return starts;
   }
 
-  /** Returns the commit graph. */
   public CommitGraph graph() {
     return graph;
   }
 
-  /** Returns the dataflow of the repository. */
   public Dataflow flow() {
     return repository.flow();
   }

@@ -23,7 +23,6 @@ public record PullRequestHistory(
     String sha,
     boolean isShaGuessed) {
 
-  /** Sorts by number. */
   static final Comparator<PullRequestHistory> BY_NUMBER =
       Comparator.comparingLong((PullRequestHistory request) -> request.latest().number())
           .thenComparingLong(request -> request.latest().id());
@@ -32,7 +31,7 @@ public record PullRequestHistory(
   public static final Comparator<PullRequestHistory> BY_MERGE =
       Comparator.comparing(PullRequestHistory::end).thenComparing(BY_NUMBER);
 
-  /** Returns whether its branch is in another repository. */
+  /** Returns whether the pull request's head branch is in another repository. */
   public boolean isFromFork() {
     return latest.headRepoId() != latest.repoId();
   }
@@ -45,12 +44,15 @@ public record PullRequestHistory(
     return isFromFork() ? forkBranch(latest.number()) : latest.headRef();
   }
 
-  /** Returns the branch under which an import reports the commits from a fork. */
+  /**
+   * Returns the branch name under which an import reports the commits of a pull request from a
+   * fork.
+   */
   public static String forkBranch(long number) {
     return "pull/" + number + "/head";
   }
 
-  /** Returns when it was merged or closed; {@link Instant#MAX} while it is open. */
+  /** Returns when the pull request was merged or closed; {@link Instant#MAX} while it is open. */
   public Instant end() {
     if (mergedAt != null) {
       return mergedAt;
@@ -59,7 +61,7 @@ public record PullRequestHistory(
     return closedAt == null || latest.state().equals("open") ? Instant.MAX : closedAt;
   }
 
-  /** Returns when it was merged or closed; null while it is open. */
+  /** Returns when the pull request was merged or closed; null while it is open. */
   public @Nullable Instant closedAt() {
     return latest.state().equals("open") && mergedAt != null ? mergedAt : latest.closedAt();
   }

@@ -50,12 +50,10 @@ public final class PullRequestIndex {
         merged().indexAll(request -> List.of(request.sha()), PullRequestHistory.BY_MERGE);
   }
 
-  /** Returns all pull requests. */
   public Relation<PullRequestHistory> all() {
     return all;
   }
 
-  /** Returns the merged pull requests. */
   public Relation<PullRequestHistory> merged() {
     return all.filter(request -> request.mergedAt() != null);
   }
@@ -88,7 +86,7 @@ public final class PullRequestIndex {
     return mergedByCommit.get(sha);
   }
 
-  /** Returns the number of merges into each branch. */
+  /** Returns the number of pull requests that were merged into each branch. */
   Map<String, Integer> mergeCounts() {
     return mergedByBase.counts();
   }

@@ -58,7 +58,6 @@ public final class PushLog {
     return first == null ? Instant.MAX : first.at();
   }
 
-  /** Returns the reported pushes. */
   public Relation<BranchPush> pushes() {
     return pushes;
   }
@@ -89,7 +88,10 @@ public final class PushLog {
     return commits;
   }
 
-  /** Returns the commits whose real parents and author dates are known. */
+  /**
+   * Returns the commits whose real parents and author dates are known, because they were imported
+   * or fetched from the provider's API.
+   */
   public Relation<Commit> imported() {
     return imported;
   }

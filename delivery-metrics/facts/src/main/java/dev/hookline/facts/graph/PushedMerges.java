@@ -80,9 +80,9 @@ final class PushedMerges {
   }
 
   /**
-   * Returns whether a push could have merged a pull request: it must go to the base branch, and the
-   * pull request must not have been seen open afterwards. The second check matters for a merge
-   * request without commits, whose head is an older commit of its base.
+   * Returns whether a push could have merged a pull request. The push must go to the base branch,
+   * and no later event may show the pull request as open. Without the second check, a GitLab merge
+   * request with no commits would look merged, because its head is already on the base branch.
    */
   private static boolean mayHaveMerged(BranchPush push, PullRequestHistory open) {
     Instant lastSeenOpen =
@@ -93,9 +93,9 @@ final class PushedMerges {
   }
 
   /**
-   * Returns the pull request's merge commit in a push, which is the last commit after the head
-   * whose subject says that it merges the pull request or its branch. If there is none, the merge
-   * was a fast-forward, and the head is returned.
+   * Returns the hash of a pull request's merge commit in a push. This is the last commit that is
+   * listed after the pull request's head and has a subject such as {@code Merge pull request #12}.
+   * If there is none, the merge was a fast-forward, and the head is returned.
    */
   private static String mergeCommitIn(BranchPush push, PullRequestHistory open) {
     PullRequest request = open.latest();

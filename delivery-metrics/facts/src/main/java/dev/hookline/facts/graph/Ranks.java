@@ -11,8 +11,8 @@ final class Ranks {
   private final IntLists edges;
 
   /**
-   * The commits, lowest rank first. A rank's value is the exclusive end position of its commits in
-   * this array.
+   * The commit indexes, sorted by rank. A commit's rank is the position in this array just after
+   * the last commit with that rank.
    */
   private final int[] ranked;
 

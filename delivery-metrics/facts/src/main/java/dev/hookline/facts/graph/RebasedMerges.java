@@ -42,7 +42,6 @@ final class RebasedMerges {
 
   private record Key(String author, String subject) {}
 
-  /** The indexes that are shared by all searches in one repository. */
   private record Indexes(
       PushLog log,
       Index<String, BranchPush> pushesByBranch,
@@ -76,9 +75,9 @@ final class RebasedMerges {
   }
 
   /**
-   * Resolves a batch of merges into one branch that are close enough in time to compete for the
-   * same rebased commits. To handle each batch once, it returns nothing unless {@code first} is the
-   * batch's first merge.
+   * Finds the real merge commits for a batch of merges into one branch. The merges of a batch are
+   * so close in time that the same rebased commits could match several of them. To handle each
+   * batch once, it returns nothing unless {@code first} is the batch's first merge.
    */
   private List<PullRequestHistory> resolveFrom(PullRequestHistory first) {
     String base = first.latest().baseRef();

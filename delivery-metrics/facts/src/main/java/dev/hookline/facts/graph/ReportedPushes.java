@@ -48,7 +48,7 @@ final class ReportedPushes {
 
   /**
    * Returns all pushes with the timestamp of {@code first}, in order. To handle each timestamp
-   * once, it returns nothing unless {@code first} is the first of them in the index.
+   * once, it returns nothing unless {@code first} is the first push with that timestamp.
    */
   private List<BranchPush> allAtTimeOf(Push first) {
     if (!byTime.isFirst(first.pushedAt(), first)) {
@@ -86,8 +86,8 @@ final class ReportedPushes {
   }
 
   /**
-   * Returns the commits of a push. If the webhook's list was truncated, the commits fetched later
-   * are used instead, provided that there are more of them.
+   * Returns the commits of a push. If the webhook's list was truncated and a longer list was later
+   * fetched from the provider's API, returns that longer list.
    */
   private List<Commit> commitsOf(Push push) {
     String eventId = push.origin().eventId();

@@ -13,7 +13,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** The objects of one repository, by type. */
+/**
+ * The objects of one repository, such as its pushes, pull requests and CI runs, grouped by type.
+ */
 public final class RepositoryObjects {
   private final String source;
   private final long id;
@@ -24,7 +26,6 @@ public final class RepositoryObjects {
   private String defaultBranch = "";
   private boolean isArchived;
 
-  /** Creates a repository without objects. */
   public RepositoryObjects(String source, long id) {
     this.source = source;
     this.id = id;
@@ -55,13 +56,16 @@ public final class RepositoryObjects {
     return new CloneObjects(fromGit);
   }
 
-  /** Returns the provider's objects of a type, in no particular order. */
+  /**
+   * Returns the objects of a type, excluding those from imported clones, in no particular order.
+   */
   public <T extends ModelObject> Stream<T> all(Class<T> type) {
     return this.<T>input(type).items();
   }
 
   /**
-   * Returns the provider's objects of a type as a relation, for rules that update incrementally.
+   * Returns the same objects as {@link #all}, but as a {@link Relation} for incremental
+   * computations.
    */
   public <T extends ModelObject> Relation<T> relation(Class<T> type) {
     return this.<T>input(type).relation();
@@ -77,7 +81,7 @@ public final class RepositoryObjects {
     return (Input<T>) byType.computeIfAbsent(type, unused -> new Input<>(flow));
   }
 
-  /** Returns the provider, such as github. */
+  /** Returns the provider, such as {@code github}. */
   public String source() {
     return source;
   }
@@ -87,7 +91,7 @@ public final class RepositoryObjects {
     return id;
   }
 
-  /** Returns the newest name; empty if no event names it. */
+  /** Returns the repository's newest name; empty if no event names it. */
   public String name() {
     return name;
   }

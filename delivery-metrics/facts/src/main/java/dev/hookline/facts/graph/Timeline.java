@@ -32,12 +32,10 @@ public final class Timeline {
     return taken;
   }
 
-  /** Returns the earlier of two times. */
   public static Instant min(Instant first, Instant second) {
     return first.isAfter(second) ? second : first;
   }
 
-  /** Returns the later of two times. */
   public static Instant max(Instant first, Instant second) {
     return first.isAfter(second) ? first : second;
   }

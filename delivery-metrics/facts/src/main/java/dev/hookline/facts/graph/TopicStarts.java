@@ -73,8 +73,9 @@ public final class TopicStarts {
   }
 
   /**
-   * Finds the start through a pull request that had this commit as its head, or returns null. This
-   * covers forks, whose pushes are never reported, and lost pushes.
+   * Finds where a commit's topic branch starts through a pull request that had the commit as its
+   * head, or returns null. This covers lost push events, and forks, whose pushes are never
+   * reported.
    */
   private @Nullable UnknownStart ofHeadWithoutPush(String sha) {
     Commit head = log.commit(sha);

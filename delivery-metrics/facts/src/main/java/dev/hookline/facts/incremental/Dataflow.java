@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Dataflow {
   /**
-   * The key that is recorded when a rule depends on a whole collection rather than on one entry.
+   * The key that is recorded when a computation depends on a whole collection rather than on one
+   * entry.
    */
   static final String ANY_KEY = "any key";
 
@@ -30,7 +31,10 @@ public final class Dataflow {
   public final class Keys {
     private final int salt = ++keySpaces * 0x85EBCA6B;
 
-    /** Notes that the running rule depends on a key. */
+    /**
+     * Records that the running computation has read a key, so that it is rerun when the key
+     * changes.
+     */
     public void read(Object key) {
       Lookups.requireReadsAllowed();
       if (reads != null) {
@@ -38,7 +42,7 @@ public final class Dataflow {
       }
     }
 
-    /** Marks a key as changed, so that the rules that read it are rerun. */
+    /** Marks a key as changed, so that the computations that read it are rerun. */
     public void change(Object key) {
       newlyChanged.add(hash(key));
     }
@@ -70,8 +74,8 @@ public final class Dataflow {
   }
 
   /**
-   * Returns the part of the dataflow with the given name, calling {@code declare} to create it on
-   * first use.
+   * Returns the value cached under {@code name}, calling {@code declare} to create it on first use.
+   * This keeps a relation from being set up again in every update.
    */
   @SuppressWarnings("unchecked")
   public <V> V declareOnce(Object name, Supplier<V> declare) {
@@ -79,16 +83,16 @@ public final class Dataflow {
   }
 
   /**
-   * Returns a relation with the results of a rule that takes no input item. The rule is rerun when
-   * anything that it read changes.
+   * Returns a relation with the results of a function that takes no input item. The function is
+   * rerun when anything that it read changes.
    */
   public <R> Relation<R> compute(Supplier<List<R>> rule) {
     return Relation.of(this, List.of(rule)).derive(Supplier::get);
   }
 
   /**
-   * Returns a supplier of a value that is recomputed on every refresh, so {@code compute} may read
-   * untracked state. Rules that read the value are rerun only if it has changed.
+   * Returns a supplier of a value that is recomputed on every {@link #refresh}, so {@code compute}
+   * may read untracked state. Computations that read the value are rerun only if it has changed.
    */
   public <V> Supplier<V> watch(Supplier<V> compute) {
     Input<V> value = new Input<>(this);

@@ -8,11 +8,13 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Applies a rule to each item of a relation, and reruns it when something that it read changes.
+ * Applies a function (a rule) to each item of a relation, and reruns the function when something
+ * that it read changes.
  *
- * <p>Lookups are recorded per chunk of items, and a chunk is rerun as a whole, because recording
- * them per item would need much more memory. The first chunks hold only one item each, so that in
- * small tests an unrecorded read is not masked by another item's rerun.
+ * <p>Reads are recorded per chunk of items, and a chunk is rerun as a whole, because recording them
+ * per item would need much more memory. The first chunks hold only one item each. Small tests
+ * therefore detect an unrecorded read, which the rerun of another item in the same chunk would
+ * hide.
  *
  * @param <R> a result of the rule
  * @param <K> what is stored for a result, such as the result itself or an action that retracts it
@@ -34,8 +36,9 @@ final class Derivation<T, R, K> {
   private final BiFunction<List<K>, List<R>, List<K>> replace;
 
   /**
-   * Subscribes to the input. When a chunk is rerun, {@code replace} receives the chunk's stored
-   * values and its new results, and returns the values to store.
+   * Subscribes to the input relation. Whenever the rule is rerun for a chunk of items, {@code
+   * replace} receives the values stored for that chunk and the new results, and returns the values
+   * to store.
    */
   Derivation(
       Dataflow flow,

@@ -88,7 +88,10 @@ public final class Index<K, V> {
         .mapToObj(position -> values.get(position - 1));
   }
 
-  /** Returns the number of values of each key. The rule then depends on the whole index. */
+  /**
+   * Returns the number of values of each key. The caller is then rerun after any change to this
+   * index.
+   */
   public Map<K, Integer> counts() {
     ensureLoaded();
     keys.read(Dataflow.ANY_KEY);
@@ -159,9 +162,9 @@ public final class Index<K, V> {
   }
 
   /**
-   * Returns the dataflow key for the gap just before a position in a list. The key is derived from
-   * the preceding value rather than the position, so it is stable when other parts of the list
-   * change.
+   * Returns the dataflow key that stands for the place just before {@code position} in a list,
+   * where a value could be inserted. The key is derived from the preceding value rather than from
+   * the position, so it is stable when other parts of the list change.
    */
   private int gap(K key, List<V> values, int position) {
     int previous = position == 0 ? 1 : System.identityHashCode(values.get(position - 1));

@@ -14,25 +14,25 @@ public final class Input<T> {
   private final Dataflow.Keys keys;
   private List<T> items = new ArrayList<>();
 
-  /** Creates an input of a dataflow, without items. */
   public Input(Dataflow flow) {
     this.flow = flow;
     this.keys = flow.newKeys();
     observers.add((item, isAdded) -> keys.change(Dataflow.ANY_KEY), Stream.empty());
   }
 
-  /** Returns the current items. A rule that calls it depends on all of them. */
+  /**
+   * Returns the current items. A computation that calls this method is rerun when any item is added
+   * or removed.
+   */
   public Stream<T> items() {
     keys.read(Dataflow.ANY_KEY);
     return items.stream();
   }
 
-  /** Returns the items as a relation. */
   public Relation<T> relation() {
     return new Relation<>(flow, observer -> observers.add(observer, items.stream()));
   }
 
-  /** Adds an item. */
   public void add(T item) {
     items.add(item);
     observers.tell(item, true);

@@ -14,7 +14,6 @@ import org.jspecify.annotations.Nullable;
  * but never a missed one.
  */
 public final class Lookups {
-  /** The empty set. */
   public static final Lookups NONE = new Lookups(new int[0]);
 
   private static final ThreadLocal<@Nullable Set<Integer>> NAMES = new ThreadLocal<>();
@@ -66,7 +65,7 @@ public final class Lookups {
     return of(hashes.build());
   }
 
-  /** Returns the keys of both sets. */
+  /** Returns the union of both sets. */
   public Lookups plus(Lookups other) {
     return other.sortedHashes.length == 0
         ? this
@@ -87,8 +86,8 @@ public final class Lookups {
   }
 
   /**
-   * Runs a filter condition or key function, and makes any tracked read during it throw. Such code
-   * is not rerun when other data changes, so it may depend only on its item.
+   * Runs a filter condition or key function, and throws if it reads tracked state such as an {@link
+   * Index}. Such code is not rerun when other data changes, so it may depend only on its item.
    */
   static boolean withoutReads(BooleanSupplier code) {
     MAY_READ.set(false);

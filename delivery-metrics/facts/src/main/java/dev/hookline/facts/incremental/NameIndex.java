@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An organisation-wide map from names to values that records each read, including misses, in the
- * current thread's {@link Lookups}. It is filled once, and is then safe to share between threads.
+ * current thread's {@link Lookups}. This shows which facts must be recomputed when a name changes.
+ * The map is filled once, and is then safe to share between threads.
  */
 public final class NameIndex<V> {
   private final Map<String, V> values = new HashMap<>();
@@ -40,18 +41,16 @@ public final class NameIndex<V> {
     return values.get(name);
   }
 
-  /** Returns the value of a name, or else the fallback. */
   public V getOrDefault(String name, V fallback) {
     return Objects.requireNonNullElse(get(name), fallback);
   }
 
-  /** Returns all entries. A rule that calls it depends on every name. */
+  /** Returns all entries. A computation that calls this method is rerun when any entry changes. */
   public Map<String, V> all() {
     Lookups.noteName(hash(Dataflow.ANY_KEY));
     return Collections.unmodifiableMap(values);
   }
 
-  /** Sets the value of a name. */
   public void put(String name, V value) {
     values.put(name, value);
   }
@@ -61,7 +60,6 @@ public final class NameIndex<V> {
     values.merge(name, value, combine);
   }
 
-  /** Returns the value of a name, after creating it if necessary. */
   public V computeIfAbsent(String name, Function<String, V> create) {
     return values.computeIfAbsent(name, create);
   }

@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The observers of a relation. */
 final class Observers<T> {
   private final List<Relation.Observer<T>> all = new ArrayList<>();
 
@@ -20,8 +19,8 @@ final class Observers<T> {
   }
 
   /**
-   * Notifies the observers of the items that were removed and added between two lists. Returns a
-   * copy of {@code next} that reuses the instances from {@code previous} for equal items.
+   * Compares two lists, and notifies the observers of each item that was removed or added. Returns
+   * a copy of {@code next} that reuses the instances from {@code previous} for equal items.
    */
   List<T> replace(List<T> previous, List<T> next) {
     int same = 0;

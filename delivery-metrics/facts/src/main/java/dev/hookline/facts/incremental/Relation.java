@@ -43,7 +43,10 @@ public final class Relation<T> {
     subscribe.accept(observer);
   }
 
-  /** Returns the items that meet a condition. The condition must read only the item. */
+  /**
+   * Returns the items that meet a condition. The condition must depend only on the item, because it
+   * is not evaluated again when other data changes.
+   */
   public Relation<T> filter(Predicate<T> condition) {
     return new Relation<>(
         flow,
@@ -74,10 +77,10 @@ public final class Relation<T> {
   }
 
   /**
-   * Returns an action that applies a rule to each item and publishes the results, without keeping
-   * them in memory. Each later run retracts and republishes only the results that may have changed.
-   * Unlike with {@link #derive}, nothing runs automatically: the caller must run the action in
-   * every update, before {@link Dataflow#finish}.
+   * Returns an action that applies {@code rule} to each item and publishes the results, without
+   * keeping them in memory. Each later run retracts and republishes only the results that may have
+   * changed. Unlike with {@link #derive}, nothing runs automatically: the caller must run the
+   * action in every update, before {@link Dataflow#finish}.
    *
    * @param publish publishes a result, and returns the action that retracts it
    */

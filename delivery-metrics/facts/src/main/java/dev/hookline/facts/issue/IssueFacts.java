@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rows about the issues of one repository or project.
+ * The fact rows about the issues of one repository or project.
  *
  * @param issues sorted by id
  * @param transitions sorted by issue and time
@@ -33,11 +33,12 @@ public record IssueFacts(List<IssueFact> issues, List<IssueTransitionFact> trans
   private record Stay(String valueId, Instant since) {}
 
   /**
-   * Computes the rows of one repository or project. Deleted issues have none.
+   * Computes the fact rows for the issues of one repository or Jira project, skipping deleted
+   * issues.
    *
-   * @param project its newest name; empty if it is not known
-   * @param transitions the issues' transitions, also from before an issue moved here. Transitions
-   *     of other issues are ignored.
+   * @param project the newest name of the repository or project; empty if it is not known
+   * @param transitions the issues' transitions, including those from before an issue moved to this
+   *     project. Transitions of other issues are ignored.
    */
   public static IssueFacts compute(
       Catalog catalog,
@@ -125,8 +126,9 @@ public record IssueFacts(List<IssueFact> issues, List<IssueTransitionFact> trans
   }
 
   /**
-   * Returns the value of each field at the issue's creation, as far as it is known. An issue on a
-   * git host such as GitHub starts with the status "open".
+   * Returns an issue's status and resolution at its creation, as far as they are known, by field
+   * name. The status defaults to {@code open}, which is how an issue starts on a git host such as
+   * GitHub.
    */
   private static Map<String, Stay> firstStays(Issue issue, List<IssueTransition> transitions) {
     Map<String, Stay> stays = new HashMap<>(Map.of("status", new Stay("open", issue.createdAt())));
@@ -139,7 +141,10 @@ public record IssueFacts(List<IssueFact> issues, List<IssueTransitionFact> trans
     return stays;
   }
 
-  /** Returns the issue's parent, or else its last epic link; empty if it has neither. */
+  /**
+   * Returns the key of the issue's parent, or else of the epic that it was last linked to; empty if
+   * it has neither.
+   */
   private static String parentKey(Issue issue, List<IssueTransition> transitions) {
     String epic = "";
     for (IssueTransition transition : transitions) {
@@ -215,7 +220,7 @@ public record IssueFacts(List<IssueFact> issues, List<IssueTransitionFact> trans
     return text.isEmpty() ? null : text;
   }
 
-  /** Returns a key such as SHOP-12, or acme/shop#12 for an issue of the project acme/shop. */
+  /** Returns an issue's key, such as {@code SHOP-12} in Jira or {@code acme/shop#12} on GitHub. */
   public static String keyOf(Issue issue, String project) {
     return issue.issueKey().startsWith("#") ? project + issue.issueKey() : issue.issueKey();
   }

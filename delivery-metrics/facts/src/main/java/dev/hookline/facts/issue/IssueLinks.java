@@ -19,7 +19,10 @@ import org.jspecify.annotations.Nullable;
 /** Finds the issues that a pull request or a direct commit refers to. */
 public final class IssueLinks {
 
-  /** Matches a key in a branch name, but not the start of a version: {@code bump-core-7.2}. */
+  /**
+   * Matches an issue key such as {@code SHOP-12} in a branch name, but not the start of a version,
+   * as in {@code bump-core-7.2}.
+   */
   private static final Pattern KEY_IN_BRANCH =
       Pattern.compile("(?<![A-Z0-9])(?=([A-Z][A-Z0-9_]{1,19}+-[1-9]\\d{0,9}+)(?![A-Z0-9]|\\.\\d))");
 
@@ -33,7 +36,7 @@ public final class IssueLinks {
 
   /**
    * Returns the sorted keys of the referenced issues, in the same form as in the issue facts:
-   * SHOP-12 or acme/shop#12.
+   * {@code SHOP-12} or {@code acme/shop#12}.
    *
    * @param repository the newest name of the change's repository
    * @param request null for a direct commit
@@ -65,9 +68,9 @@ public final class IssueLinks {
   }
 
   /**
-   * Returns the words in a branch name that look like issue keys. Lower-case words are considered
-   * only if Jira projects are known to check them against, because a name such as patch-1 has the
-   * same form.
+   * Returns the words in a branch name that look like issue keys. A lower-case word such as {@code
+   * patch-1} is usually not a key, so it is included only if there are known Jira projects to check
+   * it against.
    */
   private List<String> wordsInBranch(String branch) {
     Matcher matcher = KEY_IN_BRANCH.matcher(hasProjects ? branch.toUpperCase(Locale.ROOT) : branch);
@@ -79,8 +82,9 @@ public final class IssueLinks {
   }
 
   /**
-   * Returns whether a word such as SHOP-12 is an issue key. If any Jira projects are known, it must
-   * belong to one of them. Otherwise every such word counts, except for standards such as UTF-8.
+   * Returns whether a word such as {@code SHOP-12} is an issue key. If any Jira projects are known,
+   * the word must start with one of their keys. Otherwise every such word counts, except for
+   * standards such as {@code UTF-8}.
    */
   private boolean isKey(String word) {
     String project = word.substring(0, Math.max(0, word.lastIndexOf('-')));
@@ -90,8 +94,8 @@ public final class IssueLinks {
   }
 
   /**
-   * Expands an issue reference to a full key such as acme/shop#12. Besides #12, this handles
-   * GitLab's short form shop#12 for another project in the same group.
+   * Expands an issue reference to a full key such as {@code acme/shop#12}. Besides {@code #12},
+   * this handles GitLab's short form {@code shop#12} for another project in the same group.
    */
   private String resolve(String repository, String reference) {
     int hashIndex = reference.indexOf('#');

@@ -14,10 +14,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Determines whether and when an issue was resolved, and whether its work was done or dropped.
  *
- * <p>The status decides rather than Jira's resolution field, because a workflow may never set that
- * field, keep it when the issue is reopened, or set it again when the issue is closed. A Jira issue
- * is resolved when it moves into the done category. The provider's resolution date is used only if
- * that transition was not seen.
+ * <p>A Jira issue is resolved when its status moves into the {@code done} category, and the
+ * resolution date is only a fallback. Jira's resolution field is unreliable, because a workflow may
+ * never set it, keep it when the issue is reopened, or set it again when the issue is closed.
  *
  * @param history the issue's changes of status and resolution, oldest first
  */
@@ -33,8 +32,8 @@ record Resolution(Issue issue, List<IssueTransitionFact> history) {
   private static final Duration CLOCK_TOLERANCE = Duration.ofSeconds(2);
 
   /**
-   * Returns the category of the issue's status. If the category is unknown, an issue with a
-   * resolution counts as done.
+   * Returns the category of the issue's status: {@code new}, {@code indeterminate} or {@code done}.
+   * If the category is unknown, an issue with a resolution counts as {@code done}.
    */
   String category() {
     boolean hasResolution = !issue.closeReason().isEmpty() || issue.resolvedAt() != null;
@@ -61,8 +60,8 @@ record Resolution(Issue issue, List<IssueTransitionFact> history) {
   }
 
   /**
-   * Returns when the issue last moved from an open status into the done category; null if that
-   * transition was not seen.
+   * Returns when the issue last moved from an open status into the {@code done} category; null if
+   * that transition was not seen.
    */
   private @Nullable Instant doneSince() {
     Instant enteredAt = null;
@@ -75,7 +74,10 @@ record Resolution(Issue issue, List<IssueTransitionFact> history) {
     return enteredAt;
   }
 
-  /** Returns why the metrics of issues leave the issue out; null if they count it. */
+  /**
+   * Returns why the issue metrics leave this issue out, such as {@code sub-task}; null if the issue
+   * counts.
+   */
   @Nullable String whyNot(Patterns dropped) {
     if (category().equals(DONE)) {
       if (issue.closeReason().equals("duplicate")) {
@@ -106,8 +108,9 @@ record Resolution(Issue issue, List<IssueTransitionFact> history) {
   }
 
   /**
-   * Returns how often the issue was reopened. Old Jira servers send no status categories, so the
-   * times that the resolution was cleared are counted too, and the higher count is used.
+   * Returns how often the issue was reopened. This is the number of moves from a done status to an
+   * open status, or the number of times that the resolution was cleared, whichever is higher. The
+   * second count is needed for old Jira servers, which send no status categories.
    */
   long reopenCount() {
     long byStatus =
@@ -122,8 +125,9 @@ record Resolution(Issue issue, List<IssueTransitionFact> history) {
   }
 
   /**
-   * Returns the names of the issue's resolution and status, for matching against the catalog. The
-   * list is empty except for Jira, the only provider where these names are customisable.
+   * Returns the names of the issue's resolution and status, for matching against the catalog's
+   * {@code issues.dropped}. The list is empty for providers other than Jira, where these names
+   * cannot be customised.
    */
   private List<String> companyWords() {
     return isJira()

@@ -13,9 +13,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Maps each status of a project to its category: new, indeterminate (in progress) or done. An event
- * includes only the category of the new status, so the map is collected from all issues. This is
- * the only way in which one issue's facts depend on other issues.
+ * Maps each status of a project to its category: {@code new}, {@code indeterminate} (in progress)
+ * or {@code done}. An event includes only the category of the new status, so the map is collected
+ * from all issues. This is the only way in which one issue's facts depend on other issues.
  */
 public record StatusCategories(Map<String, String> byStatus) {
 
@@ -33,8 +33,8 @@ public record StatusCategories(Map<String, String> byStatus) {
   }
 
   /**
-   * Returns whether this map is certain to remain valid after the given issues have changed. Pass
-   * all transitions of those issues.
+   * Returns whether the given changed issues leave this map of status categories unchanged. If not,
+   * the map must be rebuilt. Pass all transitions of those issues.
    */
   public boolean agreeWith(Collection<Issue> issues, Collection<IssueTransition> transitions) {
     Set<Long> ids = idsOfExisting(issues);
@@ -49,7 +49,7 @@ public record StatusCategories(Map<String, String> byStatus) {
   /**
    * Returns the total seconds that an issue spent in progress before it was resolved. Returns null
    * if it is still open, was never in progress, or a transition is missing from its history.
-   * Missing transitions within the new or the done category are tolerated.
+   * Missing transitions within the {@code new} or the {@code done} category are tolerated.
    */
   @Nullable Long secondsInProgress(
       List<IssueTransition> oldestFirst, @Nullable Instant resolvedAt) {

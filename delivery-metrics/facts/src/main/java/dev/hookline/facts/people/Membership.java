@@ -4,9 +4,9 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A span in which a person was in a team.
+ * A period in which a person was a member of a team.
  *
- * @param from inclusive; 1970 for a member from before the first event
+ * @param from inclusive; the epoch if the person was already a member before the first event
  * @param until exclusive; null for a current member
  */
 public record Membership(String team, String person, Instant from, @Nullable Instant until) {

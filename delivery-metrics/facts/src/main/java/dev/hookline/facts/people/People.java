@@ -27,7 +27,7 @@ public final class People {
    * The person, bot or coding agent behind an account.
    *
    * @param login the newest login; empty if no event named the account
-   * @param kind human, bot or agent (a coding agent such as Copilot)
+   * @param kind {@code human}, {@code bot} or {@code agent} (a coding agent such as Copilot)
    * @param person the name in the catalog, or else the account, such as {@code github:583231}
    */
   public record Identity(String login, String kind, String person) {}
@@ -53,8 +53,9 @@ public final class People {
   private final NameIndex<List<Membership>> membershipsByPerson = new NameIndex<>("memberships");
 
   /**
-   * The identities by login. Change detection ignores which person has the login, because no fact
-   * shows that, so a login that moves between equivalent accounts causes no recomputation.
+   * The identities by login. Change detection compares only the login, the kind and the team
+   * memberships, because no fact shows which person is behind a login. So nothing is recomputed if
+   * a login moves to an account that is equal in these.
    */
   private final NameIndex<Identity> byLogin =
       new NameIndex<>(
@@ -97,9 +98,8 @@ public final class People {
   }
 
   /**
-   * Returns the identity that has a login, or had it last, ignoring case. Facts may depend on the
-   * result's login, kind and teams, but not on its person, because changes to the person are not
-   * tracked for this lookup.
+   * Returns the identity that has a login, or had it last, ignoring case. Do not use the result's
+   * {@code person} in a fact row, because the row would not be recomputed when that field changes.
    *
    * @param markedAsBot whether the provider calls the account a bot; used if no account has the
    *     login
@@ -129,9 +129,9 @@ public final class People {
   }
 
   /**
-   * Returns whether someone was in a team at a time, or joined a team later. Later memberships
-   * count because a membership event has no timestamp of its own, and can arrive long after the
-   * person joined the company.
+   * Returns whether someone was a member of any team at the given time, or joined one later. Later
+   * memberships count because a membership event has no timestamp of its own, and can arrive long
+   * after the person joined the company.
    */
   public boolean isColleague(Identity identity, Instant at) {
     return membershipsByPerson.getOrDefault(identity.person(), List.of()).stream()
@@ -155,8 +155,9 @@ public final class People {
   }
 
   /**
-   * Returns whether an account object matches the account's newest state, and no other account has
-   * taken over its login. Receiving it again with a higher version would then change nothing.
+   * Returns whether {@code account} has the newest known login and kind of its account, and no
+   * other account has taken over that login. Receiving the same object again would then change
+   * nothing.
    */
   public boolean isCurrent(Account account) {
     Account newest = newestAccounts.get(idOf(account));
@@ -167,7 +168,10 @@ public final class People {
         && (owner == null || owner.accountId().equals(account.accountId()));
   }
 
-  /** Returns the indexes behind all lookups, so that two versions can be compared. */
+  /**
+   * Returns the indexes behind all lookups. Comparing them with those of an earlier instance shows
+   * which accounts and people have changed.
+   */
   public List<NameIndex<?>> indexes() {
     return List.of(byId, byLogin, membershipsByPerson);
   }
@@ -183,8 +187,8 @@ public final class People {
   }
 
   /**
-   * Resolves a team member in the catalog, written as a person's name or as an account, to people.
-   * A login that is no longer in use resolves to everyone who had it.
+   * Returns the people that an entry in a catalog team's member list stands for. The entry is a
+   * person's name or an account. A login that is no longer in use stands for everyone who had it.
    */
   List<String> personsOf(String member) {
     int colon = member.indexOf(':');
@@ -258,8 +262,9 @@ public final class People {
   }
 
   /**
-   * Returns "human", "bot" or "agent". The catalog's lists take precedence, and otherwise a bot
-   * with the login of a well-known coding agent is an agent.
+   * Returns {@code human}, {@code bot} or {@code agent}. The catalog's {@code bots} and {@code
+   * agents} lists take precedence. Otherwise, a bot with the login of a well-known coding agent is
+   * an agent.
    */
   private String kindOf(List<String> names, String login, boolean isBot) {
     if (names.stream().anyMatch(bots::contains)) {

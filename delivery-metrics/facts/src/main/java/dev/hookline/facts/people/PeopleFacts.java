@@ -7,12 +7,15 @@ import dev.hookline.model.Account;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Makes the rows about an organisation's teams and coding agents. */
+/** Builds the fact rows about an organisation's teams and coding agents. */
 public final class PeopleFacts {
 
   private PeopleFacts() {}
 
-  /** Returns the rows of the memberships, sorted by person, team and time, and of the agents. */
+  /**
+   * Returns a row for each team membership, sorted by person, team and time, and a row for each
+   * coding agent.
+   */
   public static List<Fact> compute(String org, People people) {
     List<Fact> rows = new ArrayList<>();
     for (Membership membership : people.memberships()) {

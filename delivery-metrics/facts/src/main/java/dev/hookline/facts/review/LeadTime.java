@@ -26,14 +26,16 @@ public record LeadTime(
     @Nullable Long leadSeconds,
     Working working) {
 
-  /** The working time within {@code pickupSeconds} and {@code reviewSeconds}. */
+  /**
+   * The parts of {@code pickupSeconds} and {@code reviewSeconds} that fall within working hours.
+   */
   public record Working(@Nullable Long pickupWorkingSeconds, @Nullable Long reviewWorkingSeconds) {
     private static final Working UNKNOWN = new Working(null, null);
   }
 
   /**
-   * Returns the lead time of a direct commit, which has no review phases. A commit from a clone has
-   * only a total, because a clone does not record when it was pushed.
+   * Returns the lead time of a direct commit, which has no review phases. A commit from an imported
+   * clone has no phases at all, because git does not record when a commit was pushed.
    */
   public static LeadTime ofCommit(Change change, @Nullable Instant deployedAt) {
     Instant pushedAt = change.mergedAt();

@@ -46,8 +46,8 @@ public final class ReadyTime {
   }
 
   /**
-   * Returns whether it is known when the pull request became ready. This is false if it was already
-   * ready, and perhaps reviewed, before the first event that Hookline received.
+   * Returns whether it is known when the pull request became ready for review. This is false if it
+   * was already ready before the first event that Hookline received about it.
    */
   boolean isStartKnown() {
     return isStartKnown;

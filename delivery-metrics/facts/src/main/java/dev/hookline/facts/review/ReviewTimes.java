@@ -19,9 +19,9 @@ public record ReviewTimes(
     ReadyTime ready, @Nullable Instant firstReviewAt, @Nullable Instant approvedAt, long reviews) {
 
   /**
-   * Returns whether a review counts for the metrics, which requires a human reviewer who is neither
-   * the author nor an outsider. A member of a known team is never an outsider, whatever the
-   * provider reports.
+   * Returns whether a review counts for the metrics. It must not be deleted, and the reviewer must
+   * be a human other than the author. A reviewer whom the provider marks as outside the
+   * organisation counts only as a member of a known team.
    */
   public static boolean counts(Review review, People people) {
     if (review.deleted()
@@ -36,12 +36,14 @@ public record ReviewTimes(
     return reviewer.kind().equals("human") && !isOutsider;
   }
 
-  /** Returns who wrote a review. */
   public static People.Identity reviewerOf(Review review, People people) {
     return people.byId(review.origin().source(), review.reviewerId());
   }
 
-  /** Works out the times from the reviews of a pull request that {@link #counts count}. */
+  /**
+   * Computes the review times of a pull request, using only the reviews that {@link #counts count}
+   * for the metrics.
+   */
   public static ReviewTimes of(PullRequestHistory request, List<Review> reviews, People people) {
     ReadyTime ready = new ReadyTime(request);
     String author =

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * the author. A push or a review request passes it back, and so does a reply by the author unless a
  * reviewer has requested changes.
  *
- * @param nextActor author or reviewers; null if the pull request waits for nobody
+ * @param nextActor {@code author} or {@code reviewers}; null if the pull request waits for nobody
  * @param waitingSince when that turn began
  * @param lastActivityAt the last update, review or comment
  * @param requestedReviewerLogins the requested reviewers who have not reviewed since the request
@@ -39,7 +39,10 @@ public record ReviewTurn(
     List<String> requestedTeams,
     boolean knowsRequests) {
 
-  /** The turn of a pull request that waits for nobody. */
+  /**
+   * The value for a pull request that waits for neither its author nor its reviewers, such as a
+   * draft.
+   */
   public static final ReviewTurn NONE =
       new ReviewTurn(null, null, null, List.of(), List.of(), false);
 
@@ -98,9 +101,9 @@ public record ReviewTurn(
   }
 
   /**
-   * Returns the time of the first review request or request for changes, or null. It is used for a
-   * pull request whose opening was not seen: an approval may have been missed too, so only these
-   * events prove that it is still waiting.
+   * Returns the time of the first review request or request for changes, or null. If the event that
+   * opened a pull request was missed, an approval may have been missed too, so only these events
+   * prove that the pull request is still waiting.
    */
   private static @Nullable Instant firstSignOfWaiting(
       PullRequestHistory request, List<Review> reviews, People people) {

@@ -7,9 +7,10 @@ import org.jspecify.annotations.Nullable;
  * The columns that say who made a change.
  *
  * @param authorLogin newest login of the author; null if unknown
- * @param authorKind human, bot or agent (a coding agent such as Copilot)
+ * @param authorKind {@code human}, {@code bot} or {@code agent} (a coding agent such as Copilot)
  * @param teams the one team that the change counts for, or none
- * @param assistant AI assistant that a trailer names; null if none does, or the author is no human
+ * @param assistant AI assistant that a commit message or the pull request names; null if there is
+ *     none, or the author is not human
  */
 public record Authorship(
     @Nullable String authorLogin,

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param issueKeys issues that the change names
  * @param firstCommitAt when its first commit was written; null if unknown
  * @param mergedAt when the pull request was merged, or the commit was pushed
- * @param counted whether the lead time counts the change
+ * @param counted whether the change counts for the lead time
  * @param whyNot the reason if it does not
  */
 public record ChangeFact(
@@ -39,25 +39,25 @@ public record ChangeFact(
   /**
    * How the provider, the events and other rows refer to a change.
    *
-   * @param kind pull request or commit
+   * @param kind {@code pull request} or {@code commit}
    * @param id the provider's id of the pull request, or the sha of the commit
-   * @param changeKey source:repo_id:number, or source:repo_id:sha for a commit
-   * @param entityId entity_id of its events; empty for a commit
+   * @param changeKey {@code source:repo_id:number}, or {@code source:repo_id:sha} for a commit
+   * @param entityId {@code entity_id} of its events; empty for a commit
    * @param url its page; empty if unknown
    */
   public record Ids(String kind, String id, String changeKey, String entityId, String url) {}
 
   /**
-   * Where a change is now.
+   * Whether a change is live, waiting to be deployed, or reverted.
    *
    * @param deploymentKeys for each of its services, the first deployment that contains it
    * @param liveServices services that run it now
    * @param pendingServices its services that deploy its branch, but have not deployed it yet
    * @param isLive whether a service runs it now
-   * @param isCertainlyLive whether it is live, and no service is only guessed to run it
+   * @param isCertainlyLive whether it is live, and this is not a guess for any of those services
    * @param revertedAt when its revert was merged; null if it has no revert, or the revert was
    *     reverted too
-   * @param revertedBy change_key of that revert
+   * @param revertedBy {@code change_key} of that revert
    * @param failed whether a deployment that delivered it failed
    */
   public record Liveness(

@@ -10,10 +10,11 @@ import org.jspecify.annotations.Nullable;
  * @param service service, as in the catalog; otherwise the name of the repository
  * @param deploymentId the provider's id of the deployment, workflow run or release
  * @param sha deployed commit; null if unknown
- * @param isShaGuessed whether a rollback workflow is only assumed to have restored that commit
+ * @param isShaGuessed whether that commit is only assumed, because a rollback workflow does not
+ *     report what it restored
  * @param isRepositoryGuessed whether the repository was inferred from the reported commit hash
- * @param counted whether the DORA metrics count the deployment
- * @param whyNot the reason if they do not
+ * @param counted whether the deployment counts for the DORA metrics
+ * @param whyNot the reason if it does not
  * @param correction reason of the catalog's correction of the deployment or its rollout; null if
  *     there is none
  */
@@ -38,10 +39,11 @@ public record DeploymentFact(
   /**
    * How a deployment was found, and how events and other rows refer to it.
    *
-   * @param method deployment_status, workflow, release, tag, merge, api or flux
+   * @param method {@code deployment_status}, {@code workflow}, {@code release}, {@code tag}, {@code
+   *     merge}, {@code api} or {@code flux}
    * @param deploymentKey opaque id, unique in the organisation
-   * @param entityId entity_id of its events, such as deployment:1234; for a workflow run, the
-   *     entity_id of its first attempt
+   * @param entityId {@code entity_id} of its events, such as {@code deployment:1234}; for a
+   *     workflow run, that of its first attempt
    * @param url its page, such as its log
    */
   public record Ids(String method, String deploymentKey, String entityId, String url) {}
@@ -51,17 +53,18 @@ public record DeploymentFact(
    *
    * @param environment as the provider names it
    * @param isProduction whether it is a production deployment
-   * @param environmentDecidedBy who decided whether the environment is production: catalog,
-   *     provider, default or nobody
+   * @param environmentDecidedBy what classified the environment: {@code catalog}, {@code provider},
+   *     {@code default} or {@code nobody}
    */
   public record Target(String environment, boolean isProduction, String environmentDecidedBy) {}
 
   /**
    * What the provider reported about a deployment.
    *
-   * @param state last state, such as success or failure; never inactive
+   * @param state last state, such as {@code success} or {@code failure}; never {@code inactive}
    * @param succeededAt when it succeeded first; null if it did not
-   * @param lastFailedAt when it last reported the status failure or error; null if it did not
+   * @param lastFailedAt when it last reported the state {@code failure} or {@code error}; null if
+   *     it did not
    */
   public record Status(
       @Nullable String state,
@@ -72,7 +75,8 @@ public record DeploymentFact(
   /**
    * The rollout that a deployment is part of.
    *
-   * @param rolloutId deployment_id of the rollout's first success; null if there is no rollout
+   * @param rolloutId {@code deployment_id} of the rollout's first successful deployment; null if
+   *     there is no rollout
    * @param teams the one team that the deployment counts for, or none
    * @param changes number of changes that the rollout delivered
    * @param isRollback whether the rollout brought back an older commit
@@ -84,9 +88,9 @@ public record DeploymentFact(
    * What went wrong after a deployment, and whether it repaired another deployment.
    *
    * @param failed whether it succeeded and then needed intervention
-   * @param failure why it failed: incident, rolled back, reverted, failure status, hotfix or
-   *     correction; null if it did not
-   * @param rolledBackAt when a rollback replaced it, whatever the reason of its failure is
+   * @param failure why it failed: {@code incident}, {@code rolled back}, {@code reverted}, {@code
+   *     failure status}, {@code hotfix} or {@code correction}; null if it did not
+   * @param rolledBackAt when a rollback replaced it, even if {@code failure} gives another reason
    * @param recoveredAt when a failed deployment was fixed: by a rollback, a revert, a hotfix, the
    *     resolution of its incidents, or else the next success
    * @param recoverySeconds from its success to its recovery

@@ -36,7 +36,8 @@ public record IncidentFact(
    * @param incidentId the provider's id of the issue or incident
    * @param incidentKey opaque id, unique in the organisation
    * @param issueKey such as acme/shop#12 or SHOP-12
-   * @param entityId entity_id of its events, such as issue:1234 or incident:12
+   * @param entityId {@code entity_id} of its events, such as {@code issue:1234} or {@code
+   *     incident:12}
    */
   public record Ids(
       String source,
@@ -50,8 +51,8 @@ public record IncidentFact(
    * The production deployment that caused an incident.
    *
    * @param deploymentSource provider of the deployment, as two providers may use the same id
-   * @param linkMethod how the deployment was found: correction, named (in the incident's text) or
-   *     time
+   * @param linkMethod how the deployment was found: {@code correction}, {@code named} (in the
+   *     incident's text) or {@code time}
    */
   public record CausedBy(
       @Nullable String deploymentId,

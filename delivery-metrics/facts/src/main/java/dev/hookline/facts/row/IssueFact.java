@@ -9,28 +9,29 @@ import org.jspecify.annotations.Nullable;
  *
  * @param source provider, such as github or jira
  * @param issueKey such as acme/shop#12 or SHOP-12
- * @param id the provider's id, as in the entity_id of events
+ * @param id the provider's id, as in the {@code entity_id} of events
  * @param repoId GitHub: repository; Jira: project
  * @param project GitHub: newest name of the repository; Jira: project key
  * @param type such as Bug; null if it has none
- * @param isBug whether its type or a label is in the catalog's issues.bugs
+ * @param isBug whether its type or a label is in the catalog's {@code issues.bugs}
  * @param isSubtask whether it is a sub-task of another issue
- * @param isEpic whether it only holds other issues
+ * @param isEpic whether it is an epic or a higher-level container of issues
  * @param parentKey its epic, or the issue that it is a part of; null if none is known
  * @param parentTitle Jira: title of that parent; null if the issue's events do not have it
  * @param priority such as High; null if it has none
- * @param status GitHub: open or closed; Jira: name of the status
- * @param category new, indeterminate (in progress) or done
- * @param dueAt when it is due; GitHub: its milestone
+ * @param status GitHub: {@code open} or {@code closed}; Jira: name of the status
+ * @param category category of the status: {@code new}, {@code indeterminate} (in progress) or
+ *     {@code done}
+ * @param dueAt when it is due; GitHub: due date of its milestone
  * @param resolvedAt when it was resolved last; null while it is open
  * @param reopenCount how often it was reopened
  * @param leadSeconds from its creation to its last resolution
- * @param cycleSeconds total time in statuses of the category in progress, until its last
- *     resolution; null if it has no lead time, was never in progress, or that time is not known
+ * @param cycleSeconds total time in progress, until its last resolution; null if it has no lead
+ *     time, was never in progress, or that time is not known
  * @param assigneeId account that it is assigned to; null if there is none
- * @param namedDeployment deployment that its text names, as deployment: 123
+ * @param namedDeployment deployment that its text names, as in {@code deployment: 123}
  * @param url its page
- * @param whyNot why the metrics of issues leave it out; null if they do not
+ * @param whyNot why the issue metrics leave it out; null if it counts
  */
 public record IssueFact(
     String org,

@@ -10,16 +10,17 @@ import org.jspecify.annotations.Nullable;
  * @param issueKey such as acme/shop#12 or SHOP-12
  * @param id the provider's id of the issue
  * @param at when it changed
- * @param field status or resolution
- * @param fromId value before; Jira: its id; null if there was none
- * @param toId value after; Jira: its id; null if there is none
- * @param fromName name of the value before
- * @param toName name of the value after
- * @param fromCategory category of the status before: new, indeterminate (in progress) or done; null
- *     if unknown
- * @param toCategory category of the status after
- * @param fromSeconds staySeconds, but 0 if the start was not seen
- * @param staySeconds how long the issue had the previous value; null if the start was not seen
+ * @param field {@code status} or {@code resolution}
+ * @param fromId old value (its id in Jira); null if there was none
+ * @param toId new value (its id in Jira); null if there is none
+ * @param fromName name of the old value
+ * @param toName name of the new value
+ * @param fromCategory category of the old status: {@code new}, {@code indeterminate} (in progress)
+ *     or {@code done}; null if unknown
+ * @param toCategory category of the new status
+ * @param fromSeconds the same as {@code staySeconds}, but 0 instead of null
+ * @param staySeconds how long the issue had the old value; null if it is unknown when that value
+ *     was set
  */
 public record IssueTransitionFact(
     String org,

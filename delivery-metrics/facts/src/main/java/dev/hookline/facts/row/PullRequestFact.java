@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param services all services that the pull request belongs to
  * @param issueKeys issues that the pull request names
  * @param hours the working hours of its team, or else of the organisation
- * @param counted whether the lead time counts the pull request
+ * @param counted whether the pull request counts for the lead time
  * @param whyNot the reason if it does not
  */
 public record PullRequestFact(
@@ -43,8 +43,8 @@ public record PullRequestFact(
   /**
    * How the provider and other rows refer to a pull request.
    *
-   * @param id the provider's id, as in the entity_id of events
-   * @param changeKey source:repo_id:number
+   * @param id the provider's id, as in the {@code entity_id} of events
+   * @param changeKey {@code source:repo_id:number}
    */
   public record Ids(long id, String changeKey, String url) {}
 
@@ -61,7 +61,7 @@ public record PullRequestFact(
   /**
    * The state of a pull request, and when it began and ended.
    *
-   * @param state open, merged or closed
+   * @param state {@code open}, {@code merged} or {@code closed}
    * @param firstCommitAt when its first commit was written; null if no push reported it
    * @param isMergeGuessed whether the merge was guessed from a commit's subject
    * @param closedAt when it was merged or closed
@@ -76,7 +76,7 @@ public record PullRequestFact(
       @Nullable Instant closedAt) {}
 
   /**
-   * The reviews by other humans, before the pull request was merged or closed.
+   * The reviews of a pull request by humans other than its author, up to its merge or close.
    *
    * @param readyAt when it was ready for review first; null if it never was, or that is unknown
    * @param firstReviewAt first review or comment while it was ready

@@ -11,8 +11,8 @@ import java.util.List;
  * @param number number of the pull request
  * @param id the provider's id of the review
  * @param submittedAt when it was submitted
- * @param state approved, changes_requested, commented or dismissed
- * @param person reviewer, as in v_accounts
+ * @param state {@code approved}, {@code changes_requested}, {@code commented} or {@code dismissed}
+ * @param person reviewer, as in {@code v_accounts}
  * @param teams the one team that the review counts for, or none
  * @param services services of the pull request
  */

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param deployment the additional service's first deployment of the change; its {@code service} is
  *     set even if the change is not deployed yet
  * @param leadTime up to that deployment
- * @param counted whether the lead time of that service counts the change
+ * @param counted whether the change counts for that service's lead time
  * @param whyNot the reason if it does not
  */
 public record SharedChangeFact(

@@ -4,13 +4,13 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A job that has started or ended: a row of {@code fact_workflow_jobs}. There are many such rows,
- * so the branch, the commit and the event are only in the {@link WorkflowRunFact}.
+ * A CI job that has started or ended: a row of {@code fact_workflow_jobs}. There are many such
+ * rows, so the branch, the commit and the event are only in the {@link WorkflowRunFact}.
  *
  * @param source provider, such as github
  * @param repoId repository
  * @param repoName newest name of the repository
- * @param runId run; for a job of a child pipeline, the topmost parent
+ * @param runId id of the run; for a job of a child pipeline, the id of the topmost parent
  * @param attempt attempt of the run
  * @param workflow name of the workflow
  * @param jobId the provider's id

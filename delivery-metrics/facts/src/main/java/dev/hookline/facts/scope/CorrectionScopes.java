@@ -51,8 +51,8 @@ final class CorrectionScopes {
   /**
    * Matches each correction to the incidents and deployments that it names.
    *
-   * @param objects the organisation's incidents and reports, and every other object whose id a
-   *     correction names as a deployment. Unrelated objects are ignored.
+   * @param objects the organisation's incidents and deployment reports, and any other object, such
+   *     as a tag, that a correction names as a deployment. Unrelated objects are ignored.
    */
   CorrectionScopes(ServiceDirectory directory, Collection<ModelObject> objects) {
     this.catalog = directory.catalog();
@@ -67,7 +67,10 @@ final class CorrectionScopes {
     catalog.corrections().forEach(this::resolve);
   }
 
-  /** Returns the corrections that are not ambiguous. The same list is passed to every scope. */
+  /**
+   * Returns the catalog's corrections, except those that match several incidents, or deployments in
+   * several scopes.
+   */
   List<Correction> unambiguous() {
     return List.copyOf(unambiguous);
   }
@@ -80,7 +83,7 @@ final class CorrectionScopes {
     return correctedScope != null ? correctedScope : homeOf(object, directory);
   }
 
-  /** Returns the incidents that a correction assigns to a scope, each mapped to that scope. */
+  /** Maps each incident whose cause a correction names to the scope of that deployment. */
   Map<ModelObject, String> moves() {
     return correctedScopes;
   }

@@ -14,7 +14,10 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** A snapshot of what the {@link ScopeRouter} knows about one scope. */
+/**
+ * A snapshot of one scope (a group of related repositories) from the {@link ScopeRouter}, from
+ * which the scope's facts can be computed.
+ */
 public final class DeliveryScope {
   final String name;
   final People people;
@@ -47,16 +50,16 @@ public final class DeliveryScope {
   }
 
   /**
-   * Returns the number of objects routed to this scope: incidents, reports, and incident issues
-   * with their transitions.
+   * Returns the number of objects routed to this scope: incidents, alerts, deployment reports, and
+   * issues that are incidents, with their transitions.
    */
   public int routedObjects() {
     return routed.size();
   }
 
   /**
-   * Computes the scope's facts, without the router's lock. Call {@link ScopeRouter#recordLookups}
-   * afterwards.
+   * Computes the scope's facts from scratch. This does not lock the {@link ScopeRouter}. Call
+   * {@link ScopeRouter#recordLookups} afterwards.
    *
    * @param objects the objects of {@link #repositories}, without their issues
    */
@@ -69,8 +72,8 @@ public final class DeliveryScope {
   }
 
   /**
-   * Takes over the computation of an earlier snapshot, and updates it as {@link
-   * DeliveryComputation#update} does. Call {@link ScopeRouter#recordLookups} afterwards.
+   * Updates the facts incrementally, by taking over the {@link DeliveryComputation} of an earlier
+   * snapshot of this scope. Call {@link ScopeRouter#recordLookups} afterwards.
    *
    * @return false if {@link #compute} is needed
    */

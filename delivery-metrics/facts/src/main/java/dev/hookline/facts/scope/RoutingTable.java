@@ -29,8 +29,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds an organisation's incidents, alerts and reports, and maps each to its scope. Objects that
- * name the same service form a group, whose scope is determined only once. Not thread-safe.
+ * Holds an organisation's incidents, alerts and deployment reports, and maps each to its scope.
+ * Objects that name the same service form a group, whose scope is determined only once. Not
+ * thread-safe.
  */
 final class RoutingTable {
   private record IssueId(String source, long id) {}
@@ -99,7 +100,10 @@ final class RoutingTable {
     return corrections.unambiguous();
   }
 
-  /** Returns the scopes that have objects, or whose objects a correction moves elsewhere. */
+  /**
+   * Returns the scopes that have objects before corrections are applied, and the scopes that a
+   * correction moves an incident to.
+   */
   Set<String> scopes() {
     Set<String> scopes = new HashSet<>(groupsByScope.keySet());
     scopes.addAll(corrections.moves().values());
@@ -107,8 +111,8 @@ final class RoutingTable {
   }
 
   /**
-   * Returns the objects routed to a scope: reports, alerts, incidents (after {@link
-   * MergedIncidents#resolve}), and issues with their transitions.
+   * Returns the objects routed to a scope: deployment and incident reports, alerts, incidents
+   * (after {@link MergedIncidents#resolve}), and issues with their transitions.
    */
   List<ModelObject> objectsOf(String scope) {
     Map<ModelObject, String> moves = movesAffecting(scope);
@@ -133,9 +137,9 @@ final class RoutingTable {
   }
 
   /**
-   * Returns the objects that corrections move, each mapped to its new scope. A correction names
-   * only the first alert of an incident, so the other alerts are added for incidents that enter or
-   * leave the given scope.
+   * Maps each object that a correction moves to its new scope. A correction names only the first
+   * alert of an incident. If such an incident enters or leaves the given scope, all its alerts are
+   * included.
    */
   private Map<ModelObject, String> movesAffecting(String scope) {
     Map<ModelObject, String> moves = new HashMap<>(corrections.moves());
@@ -190,7 +194,10 @@ final class RoutingTable {
     return null;
   }
 
-  /** Adds or removes an object, and collects the groups that this creates or empties. */
+  /**
+   * Adds or removes an object. If that creates or empties the object's {@linkplain #groupOf group},
+   * the group is added to {@code changedGroups}.
+   */
   private void store(ModelObject object, boolean isAdded, Set<List<?>> changedGroups) {
     List<?> group = groupOf(object);
     if (group != null && update(groups, group, object, isAdded)) {

@@ -28,9 +28,10 @@ import org.jspecify.annotations.Nullable;
  * that changed objects affect. A new catalog needs a new router. Thread-safe.
  *
  * <p>A scope consists of a repository, its imported clones, and any repositories tied to it by
- * GitOps, by a shared Jira project, or by a service that the API reports for both. It is named
- * after the key of one of its repositories, such as {@code github:12}. Each incident and report
- * belongs to one scope; those that match no repository belong to the scope with the empty name.
+ * GitOps, by a shared Jira project, or by a service whose reported deployments name both. It is
+ * named after the key of one of its repositories, such as {@code github:12}. Each incident and
+ * deployment report belongs to one scope; those that match no repository belong to the scope with
+ * the empty name.
  *
  * <p>A scope also depends on the accounts, repositories and services that its computation looked
  * up. These can change during the computation, so the caller must recompute a changed scope until
@@ -42,7 +43,7 @@ public final class ScopeRouter {
    * The effect of {@link #apply}.
    *
    * @param scopes the scopes whose facts may have changed, including new and removed scopes
-   * @param people whether the {@link PeopleFacts} differ; true for the first call
+   * @param people whether the {@link PeopleFacts} have changed; true for the first call
    */
   public record Changed(Set<String> scopes, boolean people) {}
 
@@ -58,7 +59,6 @@ public final class ScopeRouter {
   private People people;
   private @Nullable List<Fact> peopleFacts;
 
-  /** Creates the router of an organisation without objects. */
   public ScopeRouter(String org, Catalog catalog) {
     this.org = org;
     this.catalog = catalog;
@@ -68,9 +68,9 @@ public final class ScopeRouter {
 
   /**
    * Applies changes to the organisation-wide objects, and returns the affected scopes. These
-   * objects are accounts, team changes, repositories, incidents, reports, and issues that may be
-   * incidents, with their transitions. Any other object needs to be passed only if a correction
-   * names its id.
+   * objects are accounts, team changes, repositories, incidents, deployment reports, and issues
+   * that may be incidents, with their transitions. Any other object is needed only if a catalog
+   * correction names its id.
    *
    * @param removed objects that were added before, and that are deleted or have a new version
    * @param repositories the keys of repositories that have objects, even if there is no {@link
@@ -118,7 +118,6 @@ public final class ScopeRouter {
     return new Changed(changed, hasNewPeopleFacts);
   }
 
-  /** Returns the names of all delivery scopes. */
   public synchronized Set<String> scopes() {
     Set<String> scopes = routes.scopes();
     scopes.addAll(keysByScope.keySet());
@@ -141,7 +140,7 @@ public final class ScopeRouter {
     return newest != null && newest.isArchived();
   }
 
-  /** Returns the names of the workflows whose runs are deployments of a repository. */
+  /** Returns the names of the workflows whose runs count as deployments in a repository. */
   public synchronized List<String> deployingWorkflows(RepositoryKey key) {
     return routes.directory().rulesFor(nameOf(key)).stream()
         .filter(rule -> rule.by() == Catalog.By.WORKFLOW)
@@ -161,8 +160,8 @@ public final class ScopeRouter {
   }
 
   /**
-   * Records the names that a scope's computation looked up, so that a later change to any of them
-   * marks the scope as changed.
+   * Records the names (of accounts, repositories and services) that a scope's computation looked
+   * up, so that a later change to any of them marks the scope as changed.
    *
    * @return false if the result of a lookup has changed since the snapshot, so the scope must be
    *     computed again
@@ -200,9 +199,9 @@ public final class ScopeRouter {
   }
 
   /**
-   * Returns whether the new objects differ from the old only by a higher version, which is the case
-   * for nearly every event. Each object must also be the current owner of its name, because
-   * otherwise the higher version could transfer the name to it.
+   * Returns whether the new objects repeat the old ones with at most a higher version, as they do
+   * for nearly every event. Each object must also currently own its login or repository name,
+   * because otherwise its higher version could take that name from another object.
    */
   private static <T extends ModelObject> boolean areRepeated(
       List<T> oldObjects, List<T> newObjects, Function<T, List<?>> fields, Predicate<T> hasName) {

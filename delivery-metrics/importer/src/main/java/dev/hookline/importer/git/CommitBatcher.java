@@ -11,9 +11,9 @@ final class CommitBatcher {
   private CommitBatcher() {}
 
   /**
-   * Splits a list into batches of 512, and the remainder into batches of 64, 8 and 1. If a list
-   * only grows at its end, each element therefore appears in at most four different batches,
-   * however often the list is imported.
+   * Splits a list into batches of 512, and the remainder into batches of 64, 8 and 1. With these
+   * fixed sizes, importing a list again after it has grown gives mostly the same batches, which the
+   * Flink job can drop as duplicates.
    */
   static <T> List<List<T>> of(List<T> list) {
     List<List<T>> batches = new ArrayList<>();

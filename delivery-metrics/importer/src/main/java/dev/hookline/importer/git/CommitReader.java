@@ -32,9 +32,9 @@ import org.eclipse.jgit.treewalk.filter.TreeFilter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads commits directly from a repository's object database. It does not use a RevWalk, which
- * hides the parents at the boundary of a shallow clone, so that those commits would remain root
- * commits in Hookline after the clone was deepened.
+ * Reads commits directly from a repository's object database. JGit's {@code RevWalk} is not used,
+ * because it hides the parents of a shallow clone's oldest commits. Hookline would then keep them
+ * as root commits even after the clone was deepened.
  */
 final class CommitReader implements AutoCloseable {
 
@@ -68,9 +68,9 @@ final class CommitReader implements AutoCloseable {
   }
 
   /**
-   * Returns a commit and its ancestors, except commits that an earlier call returned. Parents come
-   * first, and the first parent before other parents. So when a branch grows, its list grows only
-   * at the end.
+   * Returns a commit and its ancestors, except commits that an earlier call returned. A commit
+   * comes after its parents, and a first parent before other parents, so that new commits on a
+   * branch only extend the list at its end.
    */
   List<ObjectId> newAncestors(ObjectId tip) throws IOException {
     record Step(ObjectId commit, boolean isExpanded) {}
@@ -120,8 +120,8 @@ final class CommitReader implements AutoCloseable {
   }
 
   /**
-   * Returns the commit time. If the commit has no plausible time, returns that of the nearest
-   * first-parent ancestor that has one, or else the epoch.
+   * Returns the commit time. If that is implausible, returns the time of the nearest first-parent
+   * ancestor with a plausible one, or the epoch if there is no such ancestor.
    */
   private Instant committedAt(RevCommit commit) throws IOException {
     RevCommit current = commit;
@@ -152,8 +152,8 @@ final class CommitReader implements AutoCloseable {
   }
 
   /**
-   * Returns the changed paths. The list is empty if a shallow clone lacks the parent, or a partial
-   * clone lacks a tree.
+   * Returns the paths that a commit changes, compared with its first parent. The list is empty if a
+   * shallow clone lacks that parent, or a partial clone lacks a tree.
    */
   private List<String> paths(RevCommit commit, List<ObjectId> parents) throws IOException {
     ChangedPaths paths = new ChangedPaths(CommitBatcher.MAX_SIZE);
@@ -196,8 +196,8 @@ final class CommitReader implements AutoCloseable {
   }
 
   /**
-   * Cuts the middle out of a long message. It cuts at line breaks if possible, because an erasure
-   * would not find a name that was cut in half.
+   * Cuts the middle out of a long commit message. It cuts at line breaks if possible, because an
+   * erasure of personal data would not find a name that was cut in half.
    */
   private static String shorten(String message) {
     if (message.length() <= MAX_MESSAGE_LENGTH) {

@@ -42,7 +42,6 @@ public final class GitClone implements AutoCloseable {
     return remote;
   }
 
-  /** Returns the name of the default branch. */
   public String branch() {
     return branch;
   }

@@ -28,8 +28,8 @@ import org.eclipse.jgit.lib.ObjectId;
 public final class GitImport {
 
   /**
-   * Maximum size of an event's body. Up to this size, the payload is stored and fits the lowest
-   * allowed {@code kafka.maxRecordSize}.
+   * Maximum size of an event's body. Hookline still stores a payload of this size, and it fits into
+   * the lowest allowed {@code kafka.maxRecordSize}.
    */
   private static final int MAX_BODY_BYTES = 890 * 1024;
 
@@ -40,7 +40,7 @@ public final class GitImport {
   private final ProgressListener progress;
 
   /**
-   * Stores the arguments without contacting any server.
+   * Creates the import of one clone.
    *
    * @param org the organisation in Hookline
    * @param gateway sends a delivery, and blocks until the gateway has accepted it
@@ -71,7 +71,6 @@ public final class GitImport {
       Map<String, Instant> tagTimes,
       int sentTags,
       int lightweightTags) {
-    /** Returns the number of tags. */
     public int tags() {
       return tagTimes.size();
     }
@@ -80,8 +79,8 @@ public final class GitImport {
   /**
    * Sends the commits and tags that are not stored yet.
    *
-   * @param now the time of the event with the refs, which decides the newest state of a moved tag
-   *     and of the default branch
+   * @param now the time of the event that lists the tags and the default branch's tip. If a tag or
+   *     the branch has moved, the event with the latest time wins.
    */
   public Result run(StoredHistory stored, Instant now) throws IOException {
     try (CommitReader reader = new CommitReader(git.repository())) {
@@ -111,9 +110,9 @@ public final class GitImport {
   /**
    * Sends the missing commits, and returns their number.
    *
-   * <p>The week number is part of each event, and therefore of its id. The job drops duplicates
-   * only for 7 days, so an import without access to ClickHouse, which sends everything again, must
-   * not reuse an older id.
+   * <p>An import without access to ClickHouse sends all commits again, and the Flink job drops such
+   * duplicates only for 7 days. Each event therefore contains the week number, which gives it a new
+   * id every week.
    */
   private int sendCommits(
       CommitReader reader,
@@ -155,8 +154,8 @@ public final class GitImport {
   }
 
   /**
-   * Sends the elements as one or more events. The list is halved until each payload is small enough
-   * to be stored, because a rebuild needs the stored payloads.
+   * Sends commits or tags as one event, or as several if the payload would be too large for
+   * Hookline to store. A rebuild of the tables needs the stored payloads.
    */
   private void send(
       String type, List<ObjectNode> elements, Function<List<ObjectNode>, ObjectNode> fields) {

@@ -40,8 +40,8 @@ public record RepositoryIdentity(long id, String name) {
   }
 
   /**
-   * Creates an identity whose id is a 52-bit hash of {@code identity}, so that JavaScript can
-   * represent it exactly.
+   * Creates an instance whose id is a hash of the string {@code identity}. The hash has 52 bits, so
+   * that JavaScript can represent it exactly.
    */
   static RepositoryIdentity of(String identity, String name) {
     return new RepositoryIdentity(

@@ -39,7 +39,9 @@ public final class StoredHistory {
   /** The stored commits by hash. The value tells whether the commit is on the default branch. */
   private final Map<String, Boolean> commits = new HashMap<>();
 
-  /** The names of tags, by commit and epoch second. */
+  /**
+   * The names of the stored tags. The key is the commit hash and the tag's time in epoch seconds.
+   */
   private final Map<List<String>, Set<String>> tags = new HashMap<>();
 
   private String tip = "";
@@ -51,7 +53,10 @@ public final class StoredHistory {
     return new StoredHistory();
   }
 
-  /** Reads a repository's history. The job must have written all accepted events. */
+  /**
+   * Reads what is stored for a repository. The caller must first wait until the Flink job has
+   * written all accepted events.
+   */
   public static StoredHistory read(ClickHouseClient clickHouse, String org, long repoId) {
     StoredHistory stored = new StoredHistory();
     Map<String, Object> repository = Map.of("org", org, "repo_id", repoId);

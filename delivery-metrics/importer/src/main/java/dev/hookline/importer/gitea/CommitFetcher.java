@@ -52,7 +52,7 @@ public final class CommitFetcher {
   private final Set<GiteaPush> inFlight = new HashSet<>();
 
   /**
-   * Creates a fetcher without sending a request.
+   * Creates the fetcher for one organisation.
    *
    * @param gateway sends a delivery, and blocks until the gateway has accepted it
    */
@@ -65,7 +65,8 @@ public final class CommitFetcher {
   }
 
   /**
-   * Fetches the commits of the newest incomplete pushes. If there are none, it does not call Gitea.
+   * Fetches the commits of up to 50 recent pushes whose webhook was incomplete, newest first, and
+   * sends them to the gateway. If there are no such pushes, it does not call Gitea.
    */
   public void run() {
     pausesByRepoId.values().removeIf(pause -> !pause.until().isAfter(api.now()));

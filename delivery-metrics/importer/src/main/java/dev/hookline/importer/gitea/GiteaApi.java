@@ -15,26 +15,25 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * The API of Gitea and Forgejo. Paths are relative to {@code /api/v1}. Requests fail with {@link
- * ApiException}.
+ * A client for the REST API of Gitea and Forgejo. Paths are relative to {@code /api/v1}. Requests
+ * fail with {@link ApiException}.
  */
 public final class GiteaApi {
   private static final String REST = "/api/v1";
 
   private final ApiClient client;
 
-  /** Creates a client without sending a request. The log receives a line for each retry. */
+  /** Creates a client that passes a line to {@code log} for each retry. */
   public GiteaApi(ApiConfig.Gitea config, Sleeper sleeper, Consumer<String> log) {
     Map<String, String> headers = Map.of("Authorization", "Bearer " + config.token().reveal());
     client = new ApiClient(config.url(), now -> headers, sleeper, log);
   }
 
-  /** Returns Gitea's time. It is the local time until the first response. */
+  /** Returns the current time on Gitea's clock, or on the local clock until the first response. */
   public Instant now() {
     return client.now();
   }
 
-  /** Reads one object. */
   public JsonNode get(String path) {
     return client.get(REST + path, JsonNode::isObject).body();
   }

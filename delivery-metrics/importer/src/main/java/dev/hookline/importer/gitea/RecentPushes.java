@@ -17,7 +17,8 @@ import java.util.Set;
 
 /**
  * An in-memory copy of Gitea's pushes of the last 7 days, with the commits that they list. The
- * tables are not sorted by time, so querying 7 days in each round would read the whole history.
+ * ClickHouse tables are not sorted by time, so querying these days at each poll would read the
+ * whole history.
  */
 final class RecentPushes {
   private static final Duration WINDOW = Duration.ofDays(7);
@@ -61,8 +62,8 @@ final class RecentPushes {
   }
 
   /**
-   * Reads the new rows, and returns the pushes whose commits still have to be fetched, newest
-   * first.
+   * Updates the copy from ClickHouse, and returns the pushes whose commits still have to be
+   * fetched, newest first.
    */
   List<GiteaPush> pollIncomplete() {
     pushInserts.poll(NEW_PUSHES, parameters, this::clearPushes, GiteaPush.class, this::addPush);

@@ -54,8 +54,8 @@ final class DeploymentEvents {
   }
 
   /**
-   * Lists the deployments to production. If the token lacks the permission, the list is empty, and
-   * the "deployments" step reports the error.
+   * Lists the deployments to production. After a permanent error, such as a missing permission, it
+   * returns an empty list, because the import step for deployments reports that error.
    */
   static List<JsonNode> inProduction(GitHubRepositoryStep repository) {
     try {
@@ -119,8 +119,9 @@ final class DeploymentEvents {
   }
 
   /**
-   * Queries the statuses for a prefix of the ids, and returns one node per queried id. The first
-   * attempt asks for all ids, and each retry for half as many.
+   * Queries the statuses of the deployments with the given node ids, and returns one node per
+   * queried id. Each retry asks for half as many ids, so the result may be shorter than {@code
+   * ids}.
    */
   private static JsonNode queryStatuses(GitHubRepositoryStep repository, List<String> ids) {
     IntFunction<String> request =
@@ -158,9 +159,9 @@ final class DeploymentEvents {
   }
 
   /**
-   * Fetches the workflow run behind a production deployment of a non-default branch, because the
-   * run may only have been a plan for a pull request. A webhook includes the run, whereas the API
-   * has only its URL in a status. Returns empty for other deployments, or if the run is
+   * Fetches the workflow run that created a production deployment of a non-default branch. The
+   * run's trigger shows whether it was only a dry run for a pull request. Webhooks include the run,
+   * but GitHub's API gives only its URL. Returns empty for other deployments, or if the run is
    * unavailable.
    */
   private static Optional<JsonNode> runOf(

@@ -49,7 +49,8 @@ public final class GitHubImport {
   private GitHubImport() {}
 
   /**
-   * Plans the steps. Those for the DORA metrics come first, for all repositories.
+   * Plans the steps. The data for the DORA metrics is imported for all repositories before their
+   * other data.
    *
    * @param repositories the names of the repositories; empty for all, most recently pushed first
    * @param since objects that have not changed since then are left out

@@ -66,8 +66,8 @@ final class GitHubRepositoryStep implements RepositoryStep {
   }
 
   /**
-   * Returns whether a pull request or an issue was created before the start of the import. The
-   * repository-wide comment lists then lack its older comments.
+   * Returns whether a pull request or an issue was created before the period to import. If so, its
+   * older comments are missing from the repository-wide lists, and must be read separately.
    */
   boolean isOlderThanStart(JsonNode conversation) {
     return isBefore(conversation, "/created_at", start);
@@ -97,8 +97,8 @@ final class GitHubRepositoryStep implements RepositoryStep {
   }
 
   /**
-   * Imports each item of a list. Failed items are reported as skipped, and so is the rest of a list
-   * that GitHub truncates.
+   * Imports each item of a list, and reports an item as skipped if an API request for it fails. If
+   * the list exceeds GitHub's pagination limit, the rest of it is reported as skipped too.
    */
   @Override
   public void forEach(String kind, Stream<? extends JsonNode> items, Consumer<JsonNode> action) {
@@ -112,7 +112,10 @@ final class GitHubRepositoryStep implements RepositoryStep {
     }
   }
 
-  /** Returns the number at the end of an address such as {@code issue_url}. */
+  /**
+   * Returns the number at the end of a URL field, such as 7 for an {@code issue_url} that ends in
+   * {@code /issues/7}.
+   */
   static String number(JsonNode item, String pointer) {
     String url = text(item, pointer);
     return url.substring(url.lastIndexOf('/') + 1);

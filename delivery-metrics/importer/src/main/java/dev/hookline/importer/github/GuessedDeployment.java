@@ -94,9 +94,9 @@ record GuessedDeployment(long repoId, String repoName, String sha, Instant since
   }
 
   /**
-   * Returns the id for the event that carries the fetched ancestors. The id ends with a hash of the
-   * payload, because a second fetch may give a different payload, which the job would reject as a
-   * conflict under the same id.
+   * Returns the id for the event that carries the fetched ancestors. It ends with a hash of the
+   * payload, because a second fetch may give a different payload, and the Flink job rejects a
+   * different payload under a known id.
    */
   String eventId(String payload) {
     return EVENT_ID_PREFIX + key() + ":" + EventKey.digest(payload);

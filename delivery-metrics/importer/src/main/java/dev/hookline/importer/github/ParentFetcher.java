@@ -35,18 +35,24 @@ import java.util.stream.Collectors;
  * state. After a crash, a commit whose event is not stored yet is fetched again, which is harmless.
  */
 public final class ParentFetcher {
-  /** The request budget of a round. A fetch that has started is finished, and takes at most 22. */
+  /**
+   * The number of GitHub requests after which {@link #run} starts no further fetch. One fetch takes
+   * at most 22 requests.
+   */
   private static final int REQUESTS_PER_ROUND = 50;
 
   private static final int PAGE_SIZE = 100;
   private static final String COMMITTED_AT = "/commit/committer/date";
 
-  /** How far before the guess to keep reading, because a commit is older than its push or merge. */
+  /**
+   * How far before {@link GuessedDeployment#since} to keep reading ancestors, because a commit is
+   * older than its push or merge.
+   */
   private static final Duration MARGIN = Duration.ofDays(1);
 
   /**
-   * How long a repository is skipped after a failure, so that it does not use up the request
-   * budget.
+   * How long a repository is skipped after a failure, so that it does not use up the requests of
+   * each run.
    */
   private static final Duration PAUSE_AFTER_FAILURE = Duration.ofHours(1);
 
@@ -65,13 +71,13 @@ public final class ParentFetcher {
   private final Set<String> keysInFlight = new HashSet<>();
 
   /**
-   * The inputs of the last search, if it found nothing. The search reads the whole history, so it
-   * is not repeated until they change.
+   * The inputs of the last query for guessed deployments, if it found none. The query reads the
+   * whole history, so it is not repeated until its inputs change.
    */
   private Optional<SearchInputs> lastEmptySearch = Optional.empty();
 
   /**
-   * Creates a fetcher without sending a request.
+   * Creates the fetcher for one organisation.
    *
    * @param gateway sends a delivery, and blocks until the gateway has accepted it
    */
@@ -84,8 +90,8 @@ public final class ParentFetcher {
   }
 
   /**
-   * Fetches the ancestors of the newest guessed deployments. If there are none, it sends no
-   * request.
+   * Fetches the ancestors of the newest {@link GuessedDeployment}s, and sends them to the gateway.
+   * If there are no such deployments, it does not call GitHub.
    */
   public void run() {
     failuresByRepoId.values().removeIf(failure -> !failure.retryAt().isAfter(api.now()));
@@ -145,9 +151,9 @@ public final class ParentFetcher {
   }
 
   /**
-   * Reads a deployed commit and its ancestors, newest first, until one is older than the guess.
-   * GitHub's {@code since} parameter is not used, because it would omit the deployed commit itself
-   * if that is older.
+   * Reads a deployed commit and its ancestors, newest first, back to {@link #MARGIN} before {@link
+   * GuessedDeployment#since} or up to the maximum number of commits in an event. GitHub's {@code
+   * since} parameter is not used, because it could omit the deployed commit itself.
    *
    * @return an empty list if GitHub does not have the commit
    */

@@ -17,7 +17,8 @@ import java.util.Set;
 
 /**
  * Emits the webhook events for pull requests, their reviews and their review comments. Each event
- * has the pull request's state at that time, but its current title, labels, assignees and size.
+ * shows the pull request's state at the time of the event, but its title, labels, assignees and
+ * size as they are now.
  */
 final class PullRequestEvents {
   private static final Map<String, String> ACTIONS =

@@ -27,7 +27,10 @@ final class PullRequestPages {
   private static final int PAGE_SIZE = 25;
   private static final int MAX_PASSES = 10;
 
-  /** The list fields from which events are built. If one of them fails, events are missing. */
+  /**
+   * The GraphQL list fields from which events are built, so that an error in one of them loses
+   * events.
+   */
   private static final Set<String> LISTS = Set.of("commits", "reviews", "timelineItems");
 
   private final GitHubRepositoryStep repository;
@@ -38,9 +41,9 @@ final class PullRequestPages {
   }
 
   /**
-   * Passes each changed pull request to the action, most recently updated first. A pull request
-   * that changes meanwhile moves to the top, where the next pass finds it, so it may be passed
-   * twice.
+   * Passes each pull request that was updated in the step's period to the action, most recently
+   * updated first. The top of the list is then read again, to find pull requests that were updated
+   * meanwhile, so a pull request may be passed more than once.
    */
   void forEach(Consumer<JsonNode> action) {
     Instant since = repository.since();
@@ -69,8 +72,8 @@ final class PullRequestPages {
   }
 
   /**
-   * Passes the pull requests of a page to the action. Returns false at the first pull request that
-   * is too old.
+   * Passes the pull requests of a page to the action. Stops and returns false at the first one that
+   * was last updated before {@code since}.
    */
   private boolean accept(JsonNode page, Instant since, Consumer<JsonNode> action) {
     for (JsonNode pullRequest : page.path("nodes")) {
@@ -91,10 +94,7 @@ final class PullRequestPages {
     return true;
   }
 
-  /**
-   * Reads one page. Halves the page size after each failure, and increases it by one for each new
-   * page.
-   */
+  /** Reads one page. The page size is halved at each retry, and then grows back by one per page. */
   private JsonNode page(@Nullable String cursor) {
     JsonNode response =
         repository

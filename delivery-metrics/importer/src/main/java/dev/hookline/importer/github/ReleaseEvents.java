@@ -24,8 +24,8 @@ final class ReleaseEvents {
   private static final String PAGE = "/data/node/refs";
 
   /**
-   * The number of consecutive old items after which reading stops. A single old item is not enough,
-   * because GitHub sorts releases and tags by commit time instead of their own time.
+   * Reading stops after this many consecutive releases or tags from before the period to import.
+   * One is not enough, because GitHub sorts them by the time of their commit instead of their own.
    */
   private static final int MAX_CONSECUTIVE_OLD = 50;
 
@@ -48,8 +48,8 @@ final class ReleaseEvents {
   }
 
   /**
-   * Emits the tags, if the catalog treats tags or releases as deployments. A release gets its
-   * commit from its tag.
+   * Emits the tags, if the catalog treats tags or releases as deployments. Releases need them,
+   * because only the tag says which commit was released.
    */
   static void emitTags(GitHubRepositoryStep repository) {
     if (repository.catalog().rulesFor(repository.name()).stream()

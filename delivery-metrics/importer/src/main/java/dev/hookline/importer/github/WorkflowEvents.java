@@ -41,8 +41,8 @@ final class WorkflowEvents {
   private static final Duration MAX_JOB_DURATION = Duration.ofHours(6);
 
   /**
-   * Maximum number of runs with unreliable times for which a step reads the jobs, even though the
-   * import of jobs was not requested.
+   * Maximum number of runs per step whose jobs are read only because the run {@link
+   * #hasUnreliableTimes has unreliable times}.
    */
   private static final int MAX_UNRELIABLE_RUNS = 5;
 
@@ -55,7 +55,8 @@ final class WorkflowEvents {
   }
 
   /**
-   * Emits the runs that the catalog defines as deployments, with their jobs if a rule names a job.
+   * Emits the workflow runs that the catalog defines as deployments. Their jobs are included if the
+   * catalog's rule names a job.
    */
   void emitDeployingRuns() {
     List<Catalog.Rule> rules =
@@ -95,7 +96,8 @@ final class WorkflowEvents {
   }
 
   /**
-   * Returns whether a run was re-run or updated later. Only its jobs then show when it really ran.
+   * Returns whether a run was re-run, or was last updated more than {@link #MAX_JOB_DURATION} after
+   * its creation. Only the times of its jobs then show when it really ran.
    */
   private static boolean hasUnreliableTimes(JsonNode run) {
     return run.path("run_attempt").asInt() > 1
@@ -107,8 +109,9 @@ final class WorkflowEvents {
   }
 
   /**
-   * Passes the changed runs to the action, newest first. GitHub returns at most 1,000 runs per
-   * filter, so the query is repeated with a time range that ends at the oldest run so far.
+   * Passes the runs that were updated in the step's period to the action, newest first. GitHub
+   * returns at most 1,000 runs per query, so the query is repeated for the time up to the oldest
+   * run so far.
    */
   private void forEach(String owner, Duration changesFor, Consumer<JsonNode> action) {
     Instant from = repository.createdSince(changesFor);
@@ -138,8 +141,8 @@ final class WorkflowEvents {
   }
 
   /**
-   * Emits all attempts of a run. The last attempt is sent last, so a later import that finds it can
-   * skip the earlier attempts.
+   * Emits all attempts of a run, oldest first. If a previous import has sent the last attempt, it
+   * has sent the earlier ones too, so they are not fetched again.
    */
   private void emitRun(JsonNode run, boolean withJobs) {
     if (withJobs) {
@@ -164,7 +167,10 @@ final class WorkflowEvents {
                 job -> emitJob(job, run.path("actor"))));
   }
 
-  /** Ignores 404 and 410, because GitHub removes the details of old runs. */
+  /**
+   * Runs a request and ignores a 404 or 410 response, because GitHub removes the details of old
+   * runs.
+   */
   private static void ignoreIfExpired(Runnable request) {
     try {
       request.run();

@@ -82,8 +82,8 @@ final class GitLabPushSource implements PushSource {
   }
 
   /**
-   * Emits the tags. They are listed before the pushes are read, so that the push of even the newest
-   * tag is known.
+   * Emits the tags, each with the time of its push. The tags are read before the pushes, so that a
+   * tag that is created in between cannot appear without its push.
    */
   void emitTags() {
     List<JsonNode> tags = project.list("/repository/tags").toList();
@@ -92,8 +92,8 @@ final class GitLabPushSource implements PushSource {
   }
 
   /**
-   * Emits a tag with the time of its push. If GitLab does not list the push, the time of the
-   * annotation is used, or else that of the commit.
+   * Emits a tag with the time of its push. If GitLab does not list the push, an annotated tag gets
+   * its own time, and a lightweight tag the time of its commit.
    */
   private void emitTag(JsonNode tag) {
     List<PushSource.Push> pushes = pushesByRef.get(new Ref("tag", text(tag, "/name")));

@@ -15,9 +15,9 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * Emits the webhook events for one merge request. It combines the merge request as the REST API
- * lists it with its details from MergeRequests.graphql. The times of approvals and of draft changes
- * are parsed from the system notes, which are their only source and are always stored in English.
+ * Emits the webhook events for one merge request, built from its entry in the REST API's list and
+ * its details from {@code MergeRequests.graphql}. GitLab gives the times of approvals and draft
+ * changes only in system notes, so their text is parsed. It is always in English.
  */
 final class MergeRequestEvents {
   private static final String TYPE = "merge_request";

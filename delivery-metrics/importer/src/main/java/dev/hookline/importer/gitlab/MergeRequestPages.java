@@ -18,8 +18,8 @@ final class MergeRequestPages {
   private static final String QUERY = "MergeRequests";
 
   /**
-   * The number of merge requests per query, which must match MergeRequests.graphql. GitLab computes
-   * a diff for each, and a query times out after 30 seconds.
+   * The number of merge requests per query, which must match {@code MergeRequests.graphql}. It is
+   * small, because GitLab computes a diff for each and ends a query after 30 seconds.
    */
   private static final int BATCH_SIZE = 25;
 
@@ -50,8 +50,8 @@ final class MergeRequestPages {
   }
 
   /**
-   * Emits and removes at least one pending merge request. If the details of a merge request cannot
-   * be read, it is emitted without them.
+   * Reads the details of the first few pending merge requests, emits them, and removes them from
+   * {@code pending}. A merge request whose details cannot be read is emitted without them.
    */
   private void emitBatch() {
     Map<String, JsonNode> details = new HashMap<>();
@@ -75,9 +75,9 @@ final class MergeRequestPages {
   }
 
   /**
-   * Throws, and so ends the step, if the query fails even when it matches no merge request.
-   * Continuing would lose the sizes and draft states for good, because each event is sent only
-   * once.
+   * Runs the details query for no merge request, and throws if even that fails, which ends the
+   * step. Otherwise all merge requests would be sent without their sizes and draft states, and no
+   * later import would add them.
    */
   private void requireWorkingQuery() {
     project.query(QUERY, failures -> object("iids", List.of("0")));

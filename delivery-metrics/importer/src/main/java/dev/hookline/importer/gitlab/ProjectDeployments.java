@@ -30,9 +30,9 @@ final class ProjectDeployments {
   }
 
   /**
-   * Emits the deployments. GitLab accepts {@code updated_after} only when sorting by {@code
-   * updated_at}. The order is descending, so that a deployment that changes meanwhile cannot shift
-   * an unread one onto a page that was already read.
+   * Emits the deployments, most recently updated first. GitLab accepts {@code updated_after} only
+   * when sorting by {@code updated_at}. In ascending order, a deployment that is updated meanwhile
+   * would move to the end, and shift an unread one onto a page that was already read.
    */
   void emitAll() {
     project

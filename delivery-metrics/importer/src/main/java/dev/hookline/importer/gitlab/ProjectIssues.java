@@ -18,8 +18,8 @@ import java.util.regex.Pattern;
  */
 final class ProjectIssues {
   /**
-   * An update within this time of the opening or closing is not a separate event, because GitLab
-   * touches an issue once more just after either.
+   * An update this soon after an issue was opened or closed is not emitted as a separate event,
+   * because GitLab itself updates the issue once more at these moments.
    */
   private static final Duration SAME_CHANGE = Duration.ofSeconds(5);
 

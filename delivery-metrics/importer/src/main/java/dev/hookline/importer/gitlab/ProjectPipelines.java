@@ -18,7 +18,10 @@ import java.util.Set;
 
 /** Emits the webhook events for a project's finished pipelines and jobs. */
 final class ProjectPipelines {
-  /** The statuses of a completed pipeline. They include waiting for a manual job. */
+  /**
+   * The statuses in which a pipeline counts as completed. {@code manual} means that it waits for a
+   * manual job.
+   */
   private static final Set<String> COMPLETED =
       Set.of("success", "failed", "canceled", "skipped", "manual");
 

@@ -62,7 +62,10 @@ final class ProjectStep implements RepositoryStep {
     return text(project, "/default_branch");
   }
 
-  /** Returns whether a feature, such as issues, is enabled. Listing a disabled one returns 403. */
+  /**
+   * Returns whether a project feature, such as issues, is enabled. GitLab answers requests for a
+   * disabled feature with 403.
+   */
   boolean has(String feature) {
     return !project.path(feature + "_access_level").asText().equals("disabled");
   }
@@ -84,7 +87,10 @@ final class ProjectStep implements RepositoryStep {
     return text(project, "/web_url") + "/-/" + page;
   }
 
-  /** Imports a whole list. If that fails, the step continues, and the next import repeats it. */
+  /**
+   * Runs the import of a whole list. If an API request fails, the list is reported as skipped and
+   * the step continues. The next import then reads the same period again.
+   */
   void attemptList(String name, Runnable work) {
     try {
       work.run();
@@ -131,7 +137,10 @@ final class ProjectStep implements RepositoryStep {
     return id(object("id", globalId.substring(globalId.lastIndexOf('/') + 1)), "/id");
   }
 
-  /** Adds the fields that every webhook has, and emits the event. The user may be missing. */
+  /**
+   * Adds the fields that every webhook has, and emits the event. If {@code user} has no {@code id},
+   * the payload has no user.
+   */
   void emit(String eventType, Instant at, JsonNode user, ObjectNode fields) {
     ObjectNode payload = object("object_kind", eventType);
     ObjectNode projectFields = payload.putObject("project");

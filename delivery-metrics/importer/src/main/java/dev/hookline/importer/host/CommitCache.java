@@ -19,8 +19,8 @@ import java.util.Set;
 /** Reads the commits of a repository on demand, and caches them with their parents. */
 public final class CommitCache {
   /**
-   * Maximum total length of an event's commit messages, which keeps it far below the gateway's
-   * limit.
+   * Maximum total length of the commit messages in one event, which keeps the event far below the
+   * gateway's maximum body size.
    */
   private static final int MAX_MESSAGES_LENGTH = 2_000_000;
 
@@ -35,7 +35,10 @@ public final class CommitCache {
     return bySha.containsKey(sha);
   }
 
-  /** Reads a commit and its ancestors, until all further ancestors are known or too old. */
+  /**
+   * Reads a commit and its ancestors into the cache, stopping at commits that are already cached or
+   * older than {@code since}. A commit that no longer exists is reported as skipped.
+   */
   void read(String head, Instant since) {
     try {
       if (!contains(head)) {
@@ -67,7 +70,10 @@ public final class CommitCache {
             });
   }
 
-  /** Converts a commit of GitHub or Gitea to the form that a push lists, with its parents. */
+  /**
+   * Converts a commit from the API of GitHub or Gitea to the format of a push webhook, and adds its
+   * parents.
+   */
   public static ObjectNode toPayload(JsonNode commit) {
     return object(
         "id", text(commit, "/sha"),
@@ -79,7 +85,10 @@ public final class CommitCache {
                 "username", commit.at("/author/login"), "name", commit.at("/commit/author/name")));
   }
 
-  /** Truncates the messages of an event's commits, so that each has an equal share of the limit. */
+  /**
+   * Truncates the commit messages of one event, each to an equal share of {@link
+   * #MAX_MESSAGES_LENGTH}.
+   */
   public static void truncateMessages(List<ObjectNode> commits) {
     int maxLength = MAX_MESSAGES_LENGTH / Math.max(1, commits.size());
     for (ObjectNode commit : commits) {

@@ -28,7 +28,7 @@ public final class GraphQl {
     }
   }
 
-  /** Returns the body of a request. */
+  /** Returns the JSON body of a GraphQL request. */
   public static String request(String query, String operation, ObjectNode variables) {
     return object("query", query, "operationName", operation, "variables", variables).toString();
   }
@@ -38,7 +38,10 @@ public final class GraphQl {
     return error.path("message").asText().replaceAll("\\p{Cntrl}", " ");
   }
 
-  /** Streams the nodes of a connection. Each further page is requested when it is needed. */
+  /**
+   * Streams the nodes of a paginated GraphQL list. Each further page is requested when it is
+   * needed.
+   */
   public static Stream<JsonNode> nodes(JsonNode firstPage, Function<String, JsonNode> pageAfter) {
     Set<String> cursors = new HashSet<>();
     return Stream.iterate(
@@ -49,14 +52,14 @@ public final class GraphQl {
         .filter(JsonNode::isObject);
   }
 
-  /** Returns whether a connection has a further page. */
+  /** Returns whether another page of a GraphQL list follows this one. */
   public static boolean hasNext(JsonNode page) {
     return text(page, "/pageInfo/hasNextPage").equals("true");
   }
 
   /**
-   * Returns the cursor of the next page and adds it to {@code cursors}. Throws if it was used
-   * before.
+   * Returns the cursor of the next page and adds it to {@code cursors}. Throws if the set already
+   * contains it, because the pagination would then never end.
    */
   public static String next(JsonNode page, Set<String> cursors) {
     String cursor = text(page, "/pageInfo/endCursor");

@@ -26,7 +26,7 @@ public final class PullRequestBranches {
   /**
    * The head branch of a pull request.
    *
-   * @param endedAt when the pull request was closed, or else last updated
+   * @param endedAt when the pull request was closed; for an open one, when it was last updated
    * @param author the author's account in webhook format
    * @param commits the commits in the format of a push webhook, oldest first
    * @param files the paths that the pull request changes
@@ -46,19 +46,21 @@ public final class PullRequestBranches {
   private final Set<String> bases = new LinkedHashSet<>();
   private final Set<String> heads = new HashSet<>();
 
-  /** Creates an empty collection for the source's repository. */
   public PullRequestBranches(PushSource source) {
     this.source = source;
     bases.add(source.repository().defaultBranch());
   }
 
-  /** Adds a pull request in any state. */
+  /** Adds a pull request, whether it is open, closed or merged. */
   public void add(Head head) {
     byNumber.put(head.number(), head);
     heads.add(head.branch());
   }
 
-  /** Adds the merge of a pull request. */
+  /**
+   * Records that a pull request with the given changed files was merged into the branch {@code
+   * base}.
+   */
   public void addMerge(String base, String mergeCommit, List<String> files) {
     bases.add(base);
     filesByMergeCommit.put(mergeCommit, files);
@@ -73,14 +75,17 @@ public final class PullRequestBranches {
     return heads.contains(branch);
   }
 
-  /** Returns the files of the pull request with this merge commit; empty for another commit. */
+  /**
+   * Returns the changed files of the pull request that has this merge commit; empty if there is
+   * none.
+   */
   Optional<List<String>> filesOfMerge(String sha) {
     return Optional.ofNullable(filesByMergeCommit.get(sha));
   }
 
   /**
-   * Emits the commits of each pull request as one push. Base branches are left out, because their
-   * real pushes are read.
+   * Emits the missing commits of each pull request as one push to its head branch. A branch that is
+   * also one of the {@link #bases} is left out, because its real pushes are imported.
    */
   void emitPushes() {
     StepRun step = source.repository().step();

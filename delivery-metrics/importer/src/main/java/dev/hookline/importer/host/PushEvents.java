@@ -17,8 +17,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Imports the pushes to the default branch, and to each branch that is merged into or deployed.
- * Their commits determine which deployment contains which change.
+ * Imports the pushes to the default branch, to deployed branches, and to branches into which pull
+ * requests were merged. Their commits determine which deployment contains which change.
  */
 public final class PushEvents {
   /** Maximum number of commits in a push, as in GitHub's webhooks. */
@@ -78,7 +78,7 @@ public final class PushEvents {
         && !source.isPushed(defaultBranch, sha);
   }
 
-  /** Returns the branch or tag that is deployed; empty for a bare commit. */
+  /** Returns the branch or tag that a deployment names; empty if it names only a commit hash. */
   private static String branchOf(JsonNode deployment) {
     String ref = deployment.path("ref").asText("").replaceFirst("^refs/heads/", "");
     return ref.equals(deployment.path("sha").asText()) ? "" : ref;

@@ -23,10 +23,9 @@ public interface PushSource {
       boolean forced,
       JsonNode pusher) {}
 
-  /** Returns the step that reads the pushes. */
   RepositoryStep repository();
 
-  /** Returns the pushes to a branch, newest first, without deletions. */
+  /** Returns the pushes to a branch, newest first, except those that delete the branch. */
   List<Push> pushes(String branch, Instant since);
 
   /** Lists a commit and its ancestors, newest first. Each page is requested when it is needed. */
@@ -40,7 +39,7 @@ public interface PushSource {
   /** Reads the paths that a commit changes. */
   List<String> files(String sha);
 
-  /** Returns whether the push of a commit to a branch is stored. */
+  /** Returns whether ClickHouse already has a push that moved the branch to this commit. */
   boolean isPushed(String branch, String sha);
 
   /** Emits a push with its commits, which are oldest first. */

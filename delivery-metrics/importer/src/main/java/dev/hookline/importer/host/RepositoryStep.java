@@ -16,13 +16,12 @@ public interface RepositoryStep {
   /** Returns the repository's full name. */
   String name();
 
-  /** Returns the name of the default branch. */
   String defaultBranch();
 
   /** Returns the start of the period to import, as the user requested it. */
   Instant start();
 
-  /** Returns the receiver of the repository's events. */
+  /** Returns the sender to which the step passes the events that it reads. */
   MissingEventSender events();
 
   /**
@@ -34,29 +33,31 @@ public interface RepositoryStep {
   }
 
   /**
-   * Returns the earliest creation time to read, for objects that are listed by creation time and
-   * can still change for {@code changesFor}.
+   * Returns the creation time from which to list objects that cannot be filtered by update time. It
+   * is {@code changesFor} before {@link #since}, because such an object can change for that long,
+   * but never before {@link #start}.
    */
   default Instant createdSince(Duration changesFor) {
     return Collections.max(List.of(start(), step().changedSince().minus(changesFor)));
   }
 
-  /** Returns the step that is running. */
   default StepRun step() {
     return events().step();
   }
 
-  /** Returns the organisation's catalog. */
   default Catalog catalog() {
     return step().catalog();
   }
 
-  /** Imports each item of a list. An item that fails is reported as skipped. */
+  /** Imports each item of a list. An item is reported as skipped if an API request for it fails. */
   default void forEach(String kind, Stream<? extends JsonNode> items, Consumer<JsonNode> action) {
     items.forEach(item -> attempt(kind, item, () -> action.accept(item)));
   }
 
-  /** Imports one item. If that fails, it reports the item by its number, id or name. */
+  /**
+   * Imports one item with {@link StepRun#attempt}. If it is skipped, the report names it by its
+   * number, id or name.
+   */
   default void attempt(String kind, JsonNode item, Runnable work) {
     String label =
         Stream.of("number", "iid", "id", "name")

@@ -55,7 +55,7 @@ public final class JiraApi {
     cloud = serverInfo.path("deploymentType").asText().equals("Cloud");
   }
 
-  /** Returns Jira's time. */
+  /** Returns the current time on Jira's clock. */
   public Instant now() {
     return client.now();
   }
@@ -73,7 +73,10 @@ public final class JiraApi {
     return client.get(API + path, JsonNode::isArray).body().valueStream();
   }
 
-  /** Finds issues, with the newest part of each changelog. An issue may be returned twice. */
+  /**
+   * Streams the issues that match a JQL query. Each includes only the newest entries of its
+   * changelog, and may be returned twice.
+   */
   public Stream<JsonNode> search(String jql, String fields) {
     String query = "?expand=changelog&fields=" + fields + "&jql=" + URLEncoder.encode(jql, UTF_8);
     if (!cloud) {
@@ -101,7 +104,8 @@ public final class JiraApi {
   }
 
   /**
-   * Reads a list. The function returns the query parameter that selects the page after a response.
+   * Streams the items in {@code field} of all pages of a list. Given a response, {@code next}
+   * returns the query parameter for the next page, or empty after the last page.
    */
   private Stream<JsonNode> pages(
       String path, String field, Function<JsonNode, Optional<String>> next) {

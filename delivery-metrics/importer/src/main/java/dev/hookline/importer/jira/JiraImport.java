@@ -27,8 +27,9 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Imports Jira's issues as webhook events for their creation, changes and comments. Each event has
- * the status and resolution at that time, but the current values of all other fields.
+ * Imports Jira's issues as webhook events for their creation, changes and comments. Each event
+ * shows the issue's status and resolution at the time of the event, but all other fields as they
+ * are now.
  */
 public final class JiraImport {
   private static final String FIELDS =
@@ -135,7 +136,10 @@ public final class JiraImport {
             .isPresent();
   }
 
-  /** Resets the fields to the issue's creation, and then emits each change. */
+  /**
+   * Emits an issue's creation and then each change. To get the status and resolution at the
+   * creation, it first undoes all changes in {@code fields}.
+   */
   private void replay(
       ObjectNode issue, ObjectNode fields, List<JsonNode> changes, JsonNode currentFields) {
     if (changes.stream().anyMatch(change -> changesField(change, "status"))) {
@@ -195,8 +199,8 @@ public final class JiraImport {
   }
 
   /**
-   * Returns the changed field's id; empty for a custom field, which can have any name, such as
-   * Status.
+   * Returns the id of the field that a changelog item changes. It is empty for a custom field, so
+   * that one named "Status" is not mistaken for the built-in field.
    */
   private static String field(JsonNode item) {
     return item.path("fieldtype").asText().equals("custom")
@@ -204,7 +208,10 @@ public final class JiraImport {
         : item.path("fieldId").asText(item.path("field").asText().toLowerCase(Locale.ROOT));
   }
 
-  /** Reads one of an issue's lists completely, oldest first. A search truncates long lists. */
+  /**
+   * Returns all of an issue's comments or changes, oldest first. If the search result contains only
+   * some of them, they are fetched from {@code path}.
+   */
   private List<JsonNode> readAll(
       JsonNode embedded, String field, String path, String fieldOfPages) {
     boolean truncated = embedded.path("total").asInt() > embedded.path(field).size();
@@ -217,8 +224,8 @@ public final class JiraImport {
   }
 
   /**
-   * Sets the status and the resolution to their values before or after a change, depending on
-   * whether {@code side} is "from" or "to".
+   * Sets the status and the resolution in {@code fields} to their values before a change if {@code
+   * side} is {@code "from"}, or after it if {@code side} is {@code "to"}.
    */
   private void apply(JsonNode change, String side, ObjectNode fields, JsonNode at) {
     for (JsonNode item : change.path("items")) {

@@ -7,7 +7,7 @@ import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
 import java.util.Map;
 
-/** Reads the stored findings as JSON. */
+/** Reads the stored findings (shifts in a metric, stalls and CI problems) as JSON. */
 public final class FindingsAnswer {
   private static final String FINDINGS =
       """
@@ -34,7 +34,7 @@ public final class FindingsAnswer {
 
   /**
    * Returns the rows of {@code v_findings}, and the number of metric series that were tested for a
-   * shift. An empty service or team means no filter.
+   * lasting change of their level. An empty service or team means no filter.
    */
   public static ObjectNode read(
       ClickHouseClient clickhouse, String org, String service, String team) {

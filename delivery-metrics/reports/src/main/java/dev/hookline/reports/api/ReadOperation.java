@@ -23,8 +23,9 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * An endpoint of the read API, which is also a tool of the MCP server. The OpenAPI description
- * defines its parameters and its response. No response contains a login or a payload.
+ * An endpoint of Hookline's HTTP API for reading the metrics, which is also a tool of the MCP
+ * server. The OpenAPI description defines its parameters and its response. No response contains a
+ * login or a payload.
  */
 public enum ReadOperation {
   DORA,
@@ -63,7 +64,6 @@ public enum ReadOperation {
     return "/api/v1/" + id();
   }
 
-  /** Returns the description of this operation from the OpenAPI document. */
   public String description() {
     return definition().get("description").asText();
   }

@@ -51,7 +51,8 @@ public final class CorrectionCheck {
   /**
    * Returns the problems with a catalog's corrections.
    *
-   * @param isApplied whether to also check that the facts reflect the corrections
+   * @param isApplied whether the catalog is already in use. If so, this method also checks that
+   *     each correction has taken effect
    */
   public List<Problem> problems(Catalog catalog, boolean isApplied) {
     List<ResultRow> incidents = incidentsNamed(namesIn(catalog, Correction::incident));
@@ -75,8 +76,8 @@ public final class CorrectionCheck {
   }
 
   /**
-   * Looks up incidents by issue key, by id or by {@code source:id}. Returns one row for each pair
-   * of a name and a matching incident.
+   * Looks up incidents by name, which is an issue key, an id or {@code source:id}. Returns one row
+   * for each match, with the {@code name} that matched.
    */
   public List<ResultRow> incidentsNamed(List<String> names) {
     String query =
@@ -91,8 +92,8 @@ public final class CorrectionCheck {
   }
 
   /**
-   * Looks up deployments by id or by {@code source:id}. Returns one row for each pair of a name and
-   * a matching deployment.
+   * Looks up deployments by name, which is an id or {@code source:id}. Returns one row for each
+   * match, with the {@code name} that matched.
    */
   public List<ResultRow> deploymentsNamed(List<String> names) {
     String query =
@@ -170,7 +171,10 @@ public final class CorrectionCheck {
           "%d deployments have the id %s. %s.".formatted(matches.size(), id, advice));
     }
 
-    /** Returns a key for the corrected incident or deployment. Requires exactly one match. */
+    /**
+     * Returns a key for the corrected incident or deployment. The correction must match exactly
+     * one.
+     */
     List<String> rowKey() {
       if (correction.isOfIncident()) {
         return List.of(incidents.get(0).text("incident_key"));
@@ -180,7 +184,8 @@ public final class CorrectionCheck {
     }
 
     /**
-     * Returns why the correction has not had its effect, if it has not. Requires exactly one match.
+     * Returns why the correction has not taken effect, or empty if it has. The correction must
+     * match exactly one incident or deployment.
      */
     Optional<String> effectProblem() {
       ResultRow row = (correction.isOfIncident() ? incidents : deploymentsOfService()).get(0);

@@ -4,7 +4,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The five DORA metrics, with their columns in internal_dora_metrics. */
+/** The five DORA metrics, with their columns in the {@code internal_dora_metrics} view. */
 enum DoraMetric {
   DEPLOYMENT_FREQUENCY("deployments", "deployments"),
   LEAD_TIME("lead_time_median_seconds", "changes"),
@@ -22,7 +22,7 @@ enum DoraMetric {
     this.objectsColumn = objectsColumn;
   }
 
-  /** Returns the DORA metric that an explanation is about, if there is one. */
+  /** Returns the DORA metric that an {@link Explanation} explains, if there is one. */
   static Optional<DoraMetric> of(Explanation explanation) {
     return Stream.of(values()).filter(metric -> metric.explanation().equals(explanation)).findAny();
   }

@@ -35,13 +35,14 @@ final class DoraSummary {
   private final PanelFilter filter;
 
   /**
-   * The number of days by which the deployment count is divided. It leaves out the days before the
-   * first event and in the future, but is at least 7 unless the range itself is shorter.
+   * The divisor of the deployment frequency: the days of the selected time range, without those
+   * before the first event or in the future. It is at least 7, unless the whole range is shorter.
    */
   private final double days;
 
   /**
-   * Creates a summary from the row of the selected range and the row of the previous range.
+   * Creates a summary from two rows of metrics: {@code total} for the selected time range, and
+   * {@code previous} for the range before it.
    *
    * @param trendOfColumn returns a column's value in each period
    */
@@ -80,7 +81,10 @@ final class DoraSummary {
     return rows.valueStream().filter(row -> row.path("span").asText().equals(span));
   }
 
-  /** Returns a row for each metric. */
+  /**
+   * Returns a table with one row for each DORA metric. The verdicts come from {@link
+   * VerdictLookup}.
+   */
   ResultTable table(Map<String, JsonNode> verdicts) {
     return new ResultTable(
         Headline.columns(filter),
@@ -102,7 +106,10 @@ final class DoraSummary {
     return total.path("git_changes").asLong() > 0 ? List.of(GIT_NOTE) : List.of();
   }
 
-  /** Adjusts the total and the notes of a metric's explanation so that they match its headline. */
+  /**
+   * Adjusts the result of a metric's {@link Explanation} to agree with this summary. For example,
+   * the total of the deployment frequency becomes a rate per week.
+   */
   ExplanationResult align(DoraMetric metric, ExplanationResult result) {
     Optional<MissingData> missing = MissingData.of(metric, total);
     if (missing.isPresent()) {

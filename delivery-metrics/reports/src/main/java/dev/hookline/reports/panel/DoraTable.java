@@ -71,7 +71,10 @@ record DoraTable(String kind, PanelFilter filter, Instant now) {
         new Column(name + "_trend", "trend", null));
   }
 
-  /** Returns the DORA metrics, with the wait for the first review after the lead time. */
+  /**
+   * Returns the headlines of one table row: the five DORA metrics, and the wait for the first
+   * review in third place.
+   */
   private List<Headline> metrics(JsonNode total) {
     DoraSummary summary =
         new DoraSummary(total, NullNode.instance, column -> trend(total, column), filter, now);

@@ -11,15 +11,16 @@ import java.util.Set;
  * A query that explains a metric by listing its candidates, such as all pull requests, and marking
  * those that count. Each explanation is one SQL file in {@code /explanations}.
  *
- * <p>The query must return the columns at, object (such as acme/shop#12), title, value, counted,
- * why_not, link, url and entity_id (as in v_events). The optional is_guess column marks a change
- * whose link to its deployment is a guess. If the unit is working time, the query must also return
- * calendar_seconds. If the user selects a series, such as coding, the result also shows the
- * coding_seconds column, provided that the query has one.
+ * <p>The query must return the columns {@code at}, {@code object} (such as acme/shop#12), {@code
+ * title}, {@code value}, {@code counted}, {@code why_not}, {@code link}, {@code url} and {@code
+ * entity_id}. The optional {@code is_guess} column marks a change whose link to its deployment is a
+ * guess. If the unit is working time, the query must also return {@code calendar_seconds}. If the
+ * user selects a series, such as {@code coding}, the result also shows the {@code coding_seconds}
+ * column, provided that the query has one.
  *
- * <p>The query takes the parameters of a {@link Panel}, except for period and tz. It may also take
- * a series parameter, which is the selected column or bar of the panel (such as merged), or empty
- * for all.
+ * <p>The query takes the parameters of a {@link Panel}, except for {@code period} and {@code tz}.
+ * It may also take a {@code series} parameter, which is the selected column or bar of the panel
+ * (such as {@code merged}), or empty for all.
  *
  * @param metric the name used in the file name, such as {@code lead-time}
  * @param title display name
@@ -40,7 +41,7 @@ public record Explanation(
 
   private static final List<String> KEYS = List.of("title", "unit", "total", "value", "about");
 
-  /** The aggregate function over the counted candidates. */
+  /** The aggregate function that computes the metric from the rows that count. */
   public enum Total {
     SUM("sumOrNullIf(value, counted)"),
     MEAN("avgOrNullIf(value, counted)"),
@@ -72,9 +73,9 @@ public record Explanation(
   }
 
   /**
-   * Returns the query that aggregates the candidates into one row. Its columns are total (NULL if
-   * nothing counts), the percentiles p80 and p90, counted_rows, and reasons, which maps each reason
-   * for exclusion to its number of candidates. For working time, it also has calendar_median.
+   * Returns the SQL that aggregates this explanation's rows into one. Its columns are {@code
+   * total}, {@code p80}, {@code p90}, {@code counted_rows}, {@code calendar_median} (only set for
+   * working time) and {@code reasons}, which counts the excluded rows by reason.
    */
   public String totalSql() {
     return """
@@ -90,8 +91,9 @@ public record Explanation(
   }
 
   /**
-   * Returns the query that lists the candidates: counted ones first, then by descending value. Its
-   * {@code limit} parameter applies separately to the counted and the excluded rows.
+   * Returns the SQL that lists this explanation's rows: those that count for the metric first, then
+   * by descending value. Its {@code limit} parameter applies separately to the counted and the
+   * excluded rows.
    */
   public String candidatesSql() {
     return """

@@ -12,7 +12,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The result of an {@link Explanation}: a metric's value and the candidates behind it.
+ * The result of an {@link Explanation}: a metric's value and its candidates, which are the objects
+ * (such as pull requests) that were counted or excluded.
  *
  * @param title the metric's title
  * @param about the metric's definition
@@ -35,7 +36,7 @@ public record ExplanationResult(
   private static final String GUESS =
       "\"By a guess\" means that no event proves that the deployment contains the change. The change's page and 'hookline where' say what would prove it.";
 
-  /** Combines the results of an explanation's two queries. */
+  /** Combines the results of {@link Explanation#totalSql} and {@link Explanation#candidatesSql}. */
   static ExplanationResult of(
       Explanation explanation, PanelFilter filter, String series, JsonNode total, JsonNode rows) {
     long candidates = total.path("counted_rows").asLong();

@@ -30,7 +30,7 @@ record Headline(
     List<JsonNode> trend) {
   private static final int FEW_OBJECTS = 5;
 
-  /** Returns the columns of a value panel, which is a panel that shows one headline in each row. */
+  /** Returns the columns of a table in which each row is one headline. */
   static List<Column> columns(PanelFilter filter) {
     return List.of(
         Column.text("metric"),
@@ -82,7 +82,8 @@ record Headline(
   }
 
   /**
-   * Returns the four cells of this metric in a {@link DoraTable}: value, counts, verdict and trend.
+   * Returns this metric's four cells in a {@link DoraTable}: its value, what the value is based on,
+   * the {@linkplain VerdictLookup verdict} and the trend.
    */
   List<Cell> cells(Map<String, JsonNode> verdicts) {
     ValueFormat scale = scale();

@@ -21,8 +21,9 @@ import java.util.Map;
  *
  * <p>Every other column is one metric, and its name determines the unit. The column is a tuple of
  * title, explanation, text and value. For a count, the text is shown below the value. For a median
- * or a share, the fifth element is the number of objects behind the value, and the text is their
- * noun, as in "median of 12 commits". An optional sixth element is appended to that phrase.
+ * or a share, the fifth element is the number of objects behind the value, and the text names those
+ * objects, like "commit" in "median of 12 commits". An optional sixth element is appended to that
+ * phrase.
  */
 final class HeadlineTable {
   private static final int TITLE = 0;
@@ -32,7 +33,10 @@ final class HeadlineTable {
   private static final int OBJECTS = 4;
   private static final int REMARK = 5;
 
-  /** The value of period_start in the rows that are grouped only by age (ClickHouse's default). */
+  /**
+   * The {@code period_start} of the rows that cover a whole time range rather than one period.
+   * ClickHouse fills in 1970-01-01 because these rows are not grouped by that column.
+   */
   private static final String ALL_PERIODS = LocalDate.EPOCH.toString();
 
   private record Group(int age, String periodStart) {}
@@ -58,7 +62,10 @@ final class HeadlineTable {
     this.hasRangePassed = filter.to().isBefore(now.plus(tolerance));
   }
 
-  /** Returns a row for each metric, or no rows if nothing happened before the end of the range. */
+  /**
+   * Returns a row for each metric, or no rows if nothing happened before the end of the selected
+   * time range.
+   */
   ResultTable table(Map<String, JsonNode> verdicts) {
     return new ResultTable(
         Headline.columns(filter),

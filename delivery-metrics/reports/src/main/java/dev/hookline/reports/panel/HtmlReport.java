@@ -72,7 +72,10 @@ public final class HtmlReport {
     return inlined("report.html").replace("{{data}}", data.toString().replace("<", "\\u003c"));
   }
 
-  /** Returns a web file in which each reference to another file is replaced by a data URL. */
+  /**
+   * Reads a resource from {@code /web}, and replaces its references to scripts and style sheets
+   * with data URLs.
+   */
   private static String inlined(String file) {
     try (InputStream in = HtmlReport.class.getResourceAsStream("/web/" + file)) {
       return FILE.matcher(new String(in.readAllBytes(), UTF_8))

@@ -33,8 +33,8 @@ enum MissingData {
   }
 
   /**
-   * Returns advice on how to supply the data. If deployments are missing only in the selected
-   * range, returns the date of the last deployment instead.
+   * Returns advice on how to supply the missing data. If there are older deployments but none in
+   * the selected time range, the text gives the date of the last one instead.
    */
   String note(JsonNode total) {
     return this == DEPLOYMENTS && total.hasNonNull("last_deployment")
@@ -43,7 +43,10 @@ enum MissingData {
         : note;
   }
 
-  /** Returns what a metric lacks, given the row of internal_dora_metrics for the selected range. */
+  /**
+   * Returns the kind of data that a metric lacks, if any. {@code total} is the row of {@code
+   * internal_dora_metrics} for the selected time range.
+   */
   static Optional<MissingData> of(DoraMetric metric, JsonNode total) {
     boolean hasDeployments = total.path("deployments").asLong() > 0;
     // There can be changes without deployments: a rollout counts in the range in which it began,

@@ -15,8 +15,8 @@ import java.util.TreeSet;
 public final class NameLookup {
 
   /**
-   * Selects the current name and the id of each repository, the same name that the facts use. If
-   * several imported clones share a name, the lowest id wins.
+   * Selects the current name and the id of each repository, choosing the name as the fact tables
+   * do. If several imported git clones share a name, the lowest id wins.
    */
   private static final String REPOSITORIES =
       """
@@ -40,15 +40,18 @@ public final class NameLookup {
     return new OrganisationReader(clickhouse).withEvents();
   }
 
-  /** Returns the only organisation, or throws a {@link ParameterException}. */
+  /**
+   * Returns the only organisation that has events, or throws a {@link ParameterException} if there
+   * is not exactly one.
+   */
   public String onlyOrganisation() {
     return new OrganisationReader(clickhouse).only();
   }
 
   /**
    * Maps repository names and Jira project keys to their ids. If two repositories share a name, the
-   * newer one wins. An imported clone is omitted if a provider's repository has, or once had, the
-   * same name.
+   * newer one wins. An imported git clone is omitted if a repository at a provider such as GitHub
+   * has, or once had, the same name.
    */
   public Map<String, Long> repositories(String org) {
     Map<String, Long> repositories = new TreeMap<>();
@@ -80,7 +83,10 @@ public final class NameLookup {
     return Map.entry(fullName, ids.get(fullName));
   }
 
-  /** Returns the teams that have members or own a service, and "no team" if there is any team. */
+  /**
+   * Returns the teams that have members or own a service. Unless the result is empty, it also
+   * contains {@link PanelFilter#NO_TEAM}.
+   */
   public Set<String> teams(String org) {
     Set<String> teams = subjects(org, "team");
     if (!teams.isEmpty()) {
@@ -108,8 +114,8 @@ public final class NameLookup {
   }
 
   /**
-   * Returns all names by which an account can be referred to: its logins, such as {@code
-   * github:ada}, and its id, such as {@code github:7}.
+   * Returns the logins (such as {@code github:ada}) and the ids (such as {@code github:7}) of all
+   * accounts in an organisation.
    */
   public Set<String> accounts(String org) {
     String query =

@@ -31,7 +31,8 @@ public record PanelFilter(
   /**
    * Parses a filter from user input.
    *
-   * @param input org, repo, team, service and the keys of {@link TimeRange#parse}, each optional
+   * @param input {@code org}, {@code repo}, {@code team}, {@code service} and the keys of {@link
+   *     TimeRange#parse}, each optional
    * @throws ParameterException if a value is invalid. An unknown organisation is valid and has no
    *     data
    */
@@ -54,7 +55,8 @@ public record PanelFilter(
   }
 
   /**
-   * Returns a copy without the repository, team and service filters that a query does not support.
+   * Returns a copy that keeps the repository, team and service filters only if they are among the
+   * given query parameters.
    */
   PanelFilter reducedTo(Set<String> parameters) {
     boolean byRepo = parameters.contains("repo_id");
@@ -68,7 +70,8 @@ public record PanelFilter(
   }
 
   /**
-   * Returns a copy whose period is lengthened, if necessary, to give at most {@code max} periods.
+   * Returns a copy with longer chart periods (such as weeks instead of days) if the time range
+   * would otherwise have more than {@code max} of them.
    */
   PanelFilter withMaxPeriods(int max) {
     return new PanelFilter(org, repo, repoId, team, service, range.withMaxPeriods(max));

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Queries panels, explanations, and the events of an object. Every method throws a {@link
+ * Queries panels, explanations, and the events of an object. A method throws a {@link
  * dev.hookline.clients.clickhouse.ClickHouseException} if its query fails.
  */
 public final class PanelReader {
@@ -58,7 +58,7 @@ public final class PanelReader {
     return new PanelResult(panel(panel, filter), warnings.get());
   }
 
-  /** Runs a panel's query. */
+  /** Runs a panel's query, and formats the result as a table. */
   public ResultTable panel(Panel panel, PanelFilter requested) {
     boolean isDoraTable = panel.has("result", "dora-table");
     PanelFilter filter = isDoraTable ? requested.withMaxPeriods(DoraTable.MAX_PERIODS) : requested;
@@ -95,7 +95,10 @@ public final class PanelReader {
     return new ResultTable(columns, table.rows(), table.notes());
   }
 
-  /** Returns warnings about the assumptions that could distort the numbers on the panel's page. */
+  /**
+   * Returns warnings that the numbers on the panel's page may be wrong, for example because an
+   * environment is not classified.
+   */
   public List<Warning> warnings(Panel panel, PanelFilter filter) {
     return WarningReader.read(clickhouse, panel.page(), filter.reducedTo(panel.parameters()));
   }
@@ -106,7 +109,7 @@ public final class PanelReader {
   }
 
   /**
-   * Runs an explanation's queries.
+   * Returns a metric's value together with the objects that were counted or excluded.
    *
    * @param series the selected column or bar of the panel; empty for all
    * @param limit the maximum number of rows, applied separately to counted and excluded candidates

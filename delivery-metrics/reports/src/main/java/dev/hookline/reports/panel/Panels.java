@@ -13,9 +13,10 @@ import java.util.Map;
  * The registry of all panels and explanations. It loads the SQL files in {@code /panels} and {@code
  * /explanations}, and adds the pipeline's panels.
  *
- * <p>Beyond what {@link Panel} describes, a query may use the parameters repo_id, team and service,
- * for which 0 and an empty string mean all. A link column may hold {@code explain:METRIC:SERIES},
- * which leads to the rows behind a number. There are three more charts:
+ * <p>Beyond what {@link Panel} describes, a query may use the parameters {@code repo_id}, {@code
+ * team} and {@code service}, for which 0 and an empty string mean all. A link column may hold
+ * {@code explain:METRIC:SERIES}, which leads to the rows behind a number. There are three more
+ * charts:
  *
  * <ul>
  *   <li>{@code stacked-rows}: a horizontal bar for each row, stacked from its columns in seconds.

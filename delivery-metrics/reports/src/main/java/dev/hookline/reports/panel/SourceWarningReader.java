@@ -9,7 +9,7 @@ import java.util.List;
 
 /**
  * Finds warnings about unreliable source data: accounts that behave like bots, reported deployments
- * with a doubtful commit or repository, and truncated pushes.
+ * with a doubtful commit or repository, and push events that do not list all their commits.
  */
 final class SourceWarningReader {
   private static final String FILTER =

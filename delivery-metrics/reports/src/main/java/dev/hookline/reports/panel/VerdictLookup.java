@@ -9,12 +9,13 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Looks up what the findings say about each metric of a service, a team or the organisation.
+ * Looks up each metric's verdict, which says whether the metric has changed significantly for a
+ * service, a team or the organisation.
  *
  * <p>A verdict is {@code worse}, {@code better}, {@code stalled}, {@code no shift} or {@code too
- * little data}. The first three are findings, and are shown with the two values that were compared.
- * A finding that is the effect of another (its main finding) is shown with the date of the main
- * finding, or with its subject if that is of a different kind, as in "due to payments".
+ * little data}. The first three come from findings, and are shown with the two compared values and
+ * a start date. If a team's finding is caused by a service, for example, the text names that
+ * service instead of the date: "due to payments".
  */
 final class VerdictLookup {
   // If a metric has several rows, the last one wins. There is no row if the selected range ends
@@ -40,9 +41,9 @@ final class VerdictLookup {
   private final Map<String, Map<String, JsonNode>> bySubject = new HashMap<>();
 
   /**
-   * Reads the verdicts for all subjects of one kind. If the filter selects a repository or a
-   * service, no verdicts are read for teams or the organisation, because their findings may concern
-   * data outside the filter.
+   * Reads the verdicts for all services, all teams or the organisation. If the filter selects a
+   * repository or a service, no verdicts are read for teams or the organisation, because their
+   * findings may concern data outside the filter.
    *
    * @param kind {@code service}, {@code team} or {@code organisation}
    */
@@ -76,8 +77,8 @@ final class VerdictLookup {
   }
 
   /**
-   * Formats a verdict as a table cell. For a stall, the text compares the current gap with the
-   * usual gap.
+   * Formats a verdict such as {@code worse} as a table cell, whose text gives the current and the
+   * earlier or usual value.
    */
   static Cell cell(JsonNode row, ValueFormat scale) {
     String verdict = row.path("verdict").asText();

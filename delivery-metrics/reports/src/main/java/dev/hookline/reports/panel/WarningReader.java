@@ -16,7 +16,10 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Finds the assumptions that could make the numbers of a page wrong. */
+/**
+ * Builds the warnings that a page's numbers may be wrong, for example because an environment is not
+ * classified.
+ */
 public final class WarningReader {
 
   /**
@@ -102,7 +105,8 @@ public final class WarningReader {
 
   /**
    * Counts the resolved issues by resolution and status, with the same filter as the issue-summary
-   * panel. It covers only Jira, because only Jira lets a company define these names.
+   * panel. It covers only Jira, because only Jira lets a company define its own resolutions and
+   * statuses.
    */
   private static final String RESOLUTIONS =
       """

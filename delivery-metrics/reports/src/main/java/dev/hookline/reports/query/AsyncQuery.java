@@ -7,15 +7,13 @@ import java.util.concurrent.Executors;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/**
- * A query that runs in the background, so that the up to ten queries of a page can run
- * concurrently.
- */
+/** A query that runs in the background, so that the queries of a page can run concurrently. */
 public final class AsyncQuery<T> {
 
   /**
    * The shared thread pool. It has four threads because the ClickHouse client runs at most four
-   * queries at a time. Its queue is limited by the number of the web server's request threads.
+   * queries at a time. Its queue needs no bound, because only the web server's few request threads
+   * fill it.
    */
   private static final Executor THREADS =
       Executors.newFixedThreadPool(

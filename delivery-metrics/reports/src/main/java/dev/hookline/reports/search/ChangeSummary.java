@@ -19,7 +19,10 @@ record ChangeSummary(ChangeStatus status, ZoneId zone) {
   private static final DateTimeFormatter MINUTE =
       DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm z", Locale.ENGLISH);
 
-  /** The values of {@code why_not} that do not explain why a deployment is missing. */
+  /**
+   * The values of {@code why_not} that the summary leaves out, because they do not explain why a
+   * change is not deployed.
+   */
   private static final Set<String> UNINFORMATIVE_REASONS = Set.of("", "bot", "not deployed yet");
 
   SearchResult.Change toResult(Instant now) {

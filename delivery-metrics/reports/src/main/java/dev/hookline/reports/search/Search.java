@@ -145,7 +145,8 @@ public final class Search {
   }
 
   /**
-   * Returns the issue whose key is the search text or, if there is none, all other matching issues.
+   * Returns the issue whose key equals the search text. If there is none, returns the issues that
+   * match in another way, such as by title.
    */
   private List<ResultRow> issues() {
     List<ResultRow> withKey =
@@ -159,7 +160,8 @@ public final class Search {
   }
 
   /**
-   * Returns the matching rows, up to one more than the limit so that truncation can be detected.
+   * Returns at most {@link #MAX_RESULTS} + 1 matching rows. The extra row shows that the list is
+   * truncated.
    */
   private List<ResultRow> matches(SearchTarget target, String condition) {
     Sql select =
@@ -167,7 +169,7 @@ public final class Search {
     return ResultRow.query(clickhouse, select.bind("org", org).bind("limit", MAX_RESULTS + 1));
   }
 
-  /** Converts rows into records, mapping each column to the component of the same name. */
+  /** Converts rows into records, mapping each column to the record field of the same name. */
   private static <T> List<T> convert(List<ResultRow> rows, Class<T> type) {
     return rows.stream()
         .limit(MAX_RESULTS)

@@ -58,9 +58,9 @@ record SearchQuery(
               + "([0-9a-f]+)(?:[/?#.].*)?");
 
   /**
-   * Returns an SQL condition that an expression equals the searched reference, such as shop#12. The
-   * condition also matches the {@code renamed} parameter, which {@link Search} binds to the same
-   * reference with the repository's current name.
+   * Returns an SQL condition that is true if the expression is the pull request or issue being
+   * searched for, such as {@code shop#12}. If the repository was renamed, its current name matches
+   * too.
    */
   private static String isReference(String expression) {
     return "(endsWith(lower(concat('/', %1$s)), {name:String}) OR has({renamed:Array(String)}, %1$s))"
@@ -104,27 +104,33 @@ record SearchQuery(
     return parameters.get("key");
   }
 
-  /** Returns whether the text can be the id of an event or a delivery, which has no space. */
+  /**
+   * Returns whether the search text could be an event id or a delivery id, because it contains no
+   * space.
+   */
   boolean mayBeId() {
     return !text.contains(" ");
   }
 
   /**
-   * Returns whether the text's length suggests that it is an event or delivery id, rather than an
-   * issue key, a number or a full commit SHA.
+   * Returns whether the search text is probably an event id or a delivery id, because it has at
+   * least 20 characters but not the 40 of a commit SHA.
    */
   boolean isOnlyAnId() {
     return text.length() >= 20 && text.length() != 40;
   }
 
-  /** Returns whether the text is a number with its repository, such as shop#12. */
+  /**
+   * Returns whether the text is a repository followed by a pull request or issue number, such as
+   * {@code shop#12}.
+   */
   boolean namesRepository() {
     return parameters.getOrDefault("name", "").startsWith("/");
   }
 
   /**
-   * Returns whether the text is the key or number of the given issue, in which case the search
-   * finds all changes that refer to the issue.
+   * Returns whether the user searched for an issue by the given key or by a number, rather than by
+   * words of its title.
    */
   boolean asksForIssue(String key) {
     return parameters.containsKey("number") || key.equals(issueKey());
@@ -195,7 +201,7 @@ record SearchQuery(
     return query;
   }
 
-  /** Adds an alternative condition for some kinds of objects. */
+  /** Returns this query with a further condition, joined by OR, for the given kinds of objects. */
   private SearchQuery or(String condition, SearchTarget... targets) {
     for (SearchTarget target : targets) {
       conditions.merge(target, condition, (earlier, added) -> earlier + " OR " + added);

@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
  * in UTC.
  *
  * @param truncated whether a list has more matches than {@link Search#MAX_RESULTS}
- * @param message says why no change was found; null if a change was found, or if the other lists
- *     are the answer
+ * @param message says why no change was found; null if a change was found, or if the search was for
+ *     something else, such as a deployment
  */
 public record SearchResult(
     String query,

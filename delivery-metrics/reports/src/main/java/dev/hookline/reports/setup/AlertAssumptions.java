@@ -19,7 +19,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
 
-/** Lists the severities, environments and names of alerts, which decide whether an alert counts. */
+/**
+ * Lists the severities, environments and names of alerts, which decide whether an alert counts as
+ * an incident.
+ */
 public final class AlertAssumptions {
 
   private static final String LABELS =
@@ -53,7 +56,10 @@ public final class AlertAssumptions {
     rows.forEach(row -> count(row, rules, finder));
   }
 
-  /** Returns the assumptions about alert severities. An unknown severity is marked as doubtful. */
+  /**
+   * Lists the alert severities for the Setup page, and whether alerts of each count as incidents.
+   * An unknown severity is flagged for the user to check.
+   */
   public AssumptionList severities() {
     String about =
         "An alert counts as an incident unless its severity, its environment or its name excludes it.";
@@ -68,8 +74,8 @@ public final class AlertAssumptions {
   }
 
   /**
-   * Returns the assumptions about the environments of alerts. An unknown environment is marked as
-   * doubtful, unless it was taken from the namespace label.
+   * Lists the environments of alerts for the Setup page, and whether each counts as production. An
+   * unknown one is flagged for the user to check, unless it comes from the {@code namespace} label.
    */
   public AssumptionList environments() {
     String about = "An alert counts unless its environment is known not to be production.";
@@ -82,8 +88,8 @@ public final class AlertAssumptions {
   }
 
   /**
-   * Returns the assumptions about alert names. An unknown name is marked as doubtful if it suggests
-   * an alert about the monitoring system itself.
+   * Lists the alert names for the Setup page, and whether each is ignored. An unknown name is
+   * flagged for the user to check if it suggests an alert about the monitoring system itself.
    */
   public AssumptionList names() {
     String about =

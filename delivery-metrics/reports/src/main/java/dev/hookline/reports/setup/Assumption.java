@@ -11,7 +11,8 @@ import java.util.List;
  * @param count how many objects in the time range have the name
  * @param countText the count with its noun, such as {@code 12 deployments}
  * @param meaning the interpretation, in one or two sentences
- * @param decidedBy where the interpretation comes from: catalog, provider, default or nobody
+ * @param decidedBy where the interpretation comes from: {@code catalog}, {@code provider}, {@code
+ *     default} or {@code nobody}
  * @param doubtful whether a metric is probably wrong until the catalog classifies the name
  * @param edits alternative catalog edits that change the interpretation; empty if there are none
  */

@@ -10,8 +10,7 @@ import java.util.List;
  * The assumptions about one kind of name, such as the environments.
  *
  * @param id identifies the list in links, such as {@code environments}
- * @param words the doubtful assumptions first, and then the most frequent names. The Setup page
- *     calls the names "your words".
+ * @param words the assumptions: the doubtful ones first, then by descending count
  * @param omitted says which names are left out; empty if none is
  */
 public record AssumptionList(
@@ -44,8 +43,8 @@ public record AssumptionList(
   }
 
   /**
-   * Returns a sentence that explains why a list does not name its accounts; empty if people are
-   * visible.
+   * Returns a sentence that says that account names are hidden, and how to see them. Returns an
+   * empty string if personal data may be shown.
    */
   static String accountsHint(PeopleVisibility people) {
     String hint = " This page hides people; 'hookline catalog suggest' names the accounts.";

@@ -9,7 +9,10 @@ import dev.hookline.reports.panel.PanelFilter;
 import java.util.List;
 import java.util.function.Function;
 
-/** Runs the queries behind each {@link AssumptionList}, and provides the applied catalog. */
+/**
+ * Runs the queries behind each {@link AssumptionList}, and provides the organisation's current
+ * catalog.
+ */
 final class AssumptionSource {
 
   /** The row limit of each query, which is enough for ten workflows in each of 500 repositories. */
@@ -32,7 +35,7 @@ final class AssumptionSource {
     return filter;
   }
 
-  /** Returns the applied catalog in parsed form, with the defaults filled in. */
+  /** Returns the organisation's current catalog in parsed form, with the defaults filled in. */
   Catalog catalog() {
     return catalog;
   }

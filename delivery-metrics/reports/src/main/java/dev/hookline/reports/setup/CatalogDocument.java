@@ -85,7 +85,7 @@ public record CatalogDocument(String organisation, JsonNode json) {
   }
 
   /**
-   * Returns the diff from this document to the next.
+   * Returns the diff from this document to {@code next}.
    *
    * @return lines such as {@code + teams.core: [ada]}; empty if they are equal
    */

@@ -12,14 +12,17 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Builds suggested edits to the applied catalog, without changing the catalog itself. An edit that
- * sets a key keeps that key's existing entries.
+ * Builds suggested edits to an organisation's current catalog, without changing the catalog itself.
+ * An edit that sets a key keeps that key's existing entries.
  */
 record CatalogEditor(CatalogDocument applied) {
   private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
   private static final String RULES = "deployments";
 
-  /** Returns the pattern that includes or excludes a name. */
+  /**
+   * Returns the entry for a pattern list that includes a name (such as {@code prod}) or excludes it
+   * ({@code !prod}).
+   */
   static String pattern(String name, boolean includes) {
     if (!includes) {
       return "!" + name;
@@ -53,9 +56,9 @@ record CatalogEditor(CatalogDocument applied) {
   }
 
   /**
-   * Returns an edit that excludes a label which no pattern matches so far. The first pattern that
-   * matches any label of an issue decides, so the exclusion is placed after all other patterns,
-   * including the defaults.
+   * Returns an edit that appends {@code !name} to a list of label patterns, after the default
+   * patterns. It goes last because the first matching pattern decides, and an issue's other labels
+   * should still take precedence.
    */
   CatalogEdit excludeLast(String effect, String section, String key, Patterns list, String name) {
     ArrayNode entries = JSON.arrayNode();

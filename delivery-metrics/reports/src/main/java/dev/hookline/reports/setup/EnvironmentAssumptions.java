@@ -7,9 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/**
- * Lists the deployment environments, and whether each counts as production according to the facts.
- */
+/** Lists the deployment environments, and whether each counts as production. */
 final class EnvironmentAssumptions {
 
   /**
@@ -61,9 +59,9 @@ final class EnvironmentAssumptions {
   }
 
   /**
-   * Returns the edit that marks an environment as production or not. There is no edit if a service
-   * in the catalog names the environment, because that makes it production regardless of the {@code
-   * production} list.
+   * Returns the catalog edit that marks an environment as production or not. The list is empty if
+   * the environment is that of a service in the catalog, because such an environment is always
+   * production.
    */
   List<CatalogEdit> edits(String name, boolean isProduction) {
     if (source.catalog().services().stream()

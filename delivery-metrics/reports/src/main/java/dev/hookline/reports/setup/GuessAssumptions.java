@@ -131,9 +131,8 @@ final class GuessAssumptions {
   }
 
   /**
-   * Returns whether a table, given with its WHERE clause, has no matching row. This check is much
-   * faster than planning the query of a view, and for most organisations it makes that query
-   * unnecessary.
+   * Returns whether {@code rows}, a table name followed by a WHERE clause, selects nothing. Callers
+   * use this cheap check to skip an expensive query of a view.
    */
   private boolean hasNone(String rows) {
     return source.rows(source.bind("SELECT 1 FROM " + rows + " LIMIT 1")).isEmpty();

@@ -20,9 +20,9 @@ final class IncidentServiceAssumptions {
   private static final int MAX_NAMED_SERVICES = 3;
 
   /**
-   * Counts the incidents by the name that identifies their service. That name is the service given
-   * by PagerDuty, an alert or an API report, or else an issue's component, Jira project or
-   * repository.
+   * Counts the incidents by the name that identifies their service. PagerDuty, alerts and reported
+   * incidents state that name. For an issue, it is the first Jira component or, without one, the
+   * project or repository.
    */
   private static final String NAMES =
       """
@@ -43,9 +43,8 @@ final class IncidentServiceAssumptions {
       """;
 
   /**
-   * Finds up to two labels that could name the service in the alerts of an exporter. It prefers
-   * labels whose values match a deployed service, and which would misassign the fewest other
-   * alerts.
+   * Finds up to two alert labels that could identify the service, for alerts that name a Prometheus
+   * exporter instead. It prefers labels whose values are the names of deployed services.
    */
   private static final String SERVICE_LABELS =
       """
@@ -117,7 +116,10 @@ final class IncidentServiceAssumptions {
     return new Meaning("Belongs to " + names + ".", decidedBy, false);
   }
 
-  /** Returns the services in the catalog that match the row's name. */
+  /**
+   * Returns up to three of the catalog's services that match the name by which incidents refer to a
+   * service.
+   */
   private List<String> listedServices(ResultRow row) {
     String name = row.text("name");
     List<String> fitting = row.texts("fitting_services");
@@ -165,8 +167,9 @@ final class IncidentServiceAssumptions {
   }
 
   /**
-   * Returns the services to suggest for a name: all of them if there are few, and otherwise the one
-   * with the most similar name.
+   * Returns the services that an incident's service name may refer to. These are all given services
+   * if there are at most three, and otherwise the one with the most similar name, if any is
+   * similar.
    */
   private static List<String> likeliest(String name, List<String> services) {
     if (services.size() <= MAX_NAMED_SERVICES) {

@@ -17,8 +17,8 @@ import java.util.stream.Stream;
 final class IssueAssumptions {
 
   /**
-   * Counts the issues by type and by label. The {@code kind} column is "types" or "labels", like
-   * the keys in the catalog's {@code incidents} section.
+   * Counts the issues by type and by label. The {@code kind} column is {@code types} or {@code
+   * labels}, like the keys in the catalog's {@code incidents} section.
    */
   private static final String TYPES =
       """

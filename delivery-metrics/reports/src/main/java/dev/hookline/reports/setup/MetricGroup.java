@@ -1,6 +1,8 @@
 package dev.hookline.reports.setup;
 
-/** A group of metrics that need the same events. */
+/**
+ * A group of delivery metrics that are computed from the same kinds of events, such as deployments.
+ */
 enum MetricGroup {
   FREQUENCY(
       "Deployment frequency",

@@ -17,8 +17,8 @@ final class ReviewerAssumptions {
   private static final String NOUN = "review";
 
   /**
-   * The team to which the suggested edit adds an outsider, so that their reviews count. Any other
-   * team would have the same effect.
+   * The team to which the suggested edit adds a reviewer who is considered an outsider, so that
+   * their reviews count. Any other team would have the same effect.
    */
   private static final String TEAM = "colleagues";
 
@@ -70,9 +70,9 @@ final class ReviewerAssumptions {
   }
 
   /**
-   * Explains why an account's reviews are ignored. An outsider is doubtful only after giving an
-   * approval, because strangers often comment on a public repository, whereas an approval usually
-   * comes from a colleague.
+   * Explains why an account's reviews are ignored. An outsider is flagged for the user to check
+   * only if they have approved a pull request. Strangers often comment on a public repository, but
+   * an approval suggests a colleague.
    */
   private static Meaning meaning(ResultRow row) {
     if (row.isTrue("has_bot_suffix")) {

@@ -14,9 +14,9 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Builds the assumptions about workflows and tag families, which a rule in the catalog's {@code
- * deployments} list can count as deployments. Repositories in which a name has the same meaning
- * share one assumption and one edit.
+ * Builds the Setup page's entries for workflows and for tag families such as {@code v*}, either of
+ * which the catalog can count as deployments. Repositories that treat a name in the same way share
+ * one entry.
  */
 final class RuleAssumptions {
   private static final int MAX_NAMED_REPOSITORIES = 3;
@@ -65,7 +65,7 @@ final class RuleAssumptions {
     return JsonNodeFactory.instance.objectNode().put("by", by).put("repository", repository);
   }
 
-  /** Returns the first rule of a repository that meets a condition. */
+  /** Returns the first of the {@code deployments} rules for a repository that meets a condition. */
   Optional<Catalog.Rule> findRule(String repository, Predicate<Catalog.Rule> condition) {
     return catalog.rulesFor(repository).stream().filter(condition).findFirst();
   }
@@ -75,8 +75,8 @@ final class RuleAssumptions {
   }
 
   /**
-   * Adds the tag family that counts by default in an imported clone. The suggested edit turns that
-   * default off, which any rule for tags does.
+   * Adds a tag family that counts as deployments by default, because its repository is an imported
+   * git clone. The suggested edit stops counting that repository's tags.
    */
   void addCountedByDefault(Use use) {
     ObjectNode noTags = rule("tag", use.repository()).put("pattern", "!*");
@@ -134,9 +134,9 @@ final class RuleAssumptions {
   }
 
   /**
-   * Returns the new rules, preceded by repository-specific copies of the general rules that apply
-   * now. The copies are needed because a repository with rules of its own no longer uses the
-   * general ones.
+   * Returns the {@code deployments} rules to add for a repository: copies of the organisation-wide
+   * rules that it uses now, followed by {@code newRules}. Without the copies, it would lose those
+   * rules as soon as it has one of its own.
    */
   private List<JsonNode> withGeneralRules(String repository, List<JsonNode> newRules) {
     List<JsonNode> rules = new ArrayList<>();

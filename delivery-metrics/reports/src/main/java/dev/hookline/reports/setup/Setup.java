@@ -15,8 +15,8 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * The connection state of an organisation: which kinds of events have ever arrived, and which
- * metrics lack the events that they need. It contains no person's name.
+ * What the Setup page shows about an organisation's senders: which kinds of events have ever
+ * arrived, and which metrics lack the events that they need. It contains no person's name.
  *
  * @param sources the sources that have events
  * @param steps how to connect each remaining source, configured sources first
@@ -87,7 +87,7 @@ public record Setup(List<MetricState> metrics, List<SourceState> sources, List<S
       """;
 
   /**
-   * Reads the state of an organisation.
+   * Reads which kinds of events an organisation has received, and which metrics lack data.
    *
    * @param configured the sources for which the gateway has a secret
    */

@@ -25,9 +25,9 @@ import java.util.TreeMap;
 final class TagAssumptions {
 
   /**
-   * Groups the tags that differ only in their numbers, and represents each group by its newest tag.
-   * Tags from before the time range are read too, because a suggested pattern must exclude their
-   * families. A tag counts once even if both an imported clone and the provider report it.
+   * Groups the tags that differ only in their numbers, such as {@code v1.2} and {@code v1.3}, and
+   * returns each group's newest tag and size. Groups without a tag in the time range are included,
+   * so that a suggested pattern can avoid matching them.
    */
   private static final String TAGS =
       """
@@ -73,8 +73,9 @@ final class TagAssumptions {
     }
 
     /**
-     * Returns a {@code deployments} rule that counts this family's releases, or its tags if most of
-     * them have no release.
+     * Returns a {@code deployments} rule that counts this tag family. The rule counts releases if
+     * most of the tags have one, unless the tags already count by default. Otherwise it counts the
+     * tags.
      */
     JsonNode rule(String repository) {
       boolean isReleased = !isCountedByDefault() && 2 * sum("releases") > sum("tags");

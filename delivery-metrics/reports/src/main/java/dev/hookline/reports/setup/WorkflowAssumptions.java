@@ -17,8 +17,8 @@ import java.util.Optional;
 final class WorkflowAssumptions {
 
   /**
-   * The share of runs on the default branch below which a workflow is assumed to be triggered by
-   * tags or release branches.
+   * If a smaller share of a workflow's runs is on the default branch, the workflow is assumed to be
+   * triggered by tags or release branches.
    */
   private static final double MIN_SHARE_ON_DEFAULT_BRANCH = 0.2;
 

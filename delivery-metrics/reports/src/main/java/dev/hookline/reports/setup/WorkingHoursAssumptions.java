@@ -36,8 +36,8 @@ final class WorkingHoursAssumptions {
   /**
    * Returns one row with the activity in each of the 168 hours of the week, starting on Monday at
    * 00:00 local time. The {@code minute} column is the minute at which these hours begin, such as
-   * 30 in India. It reads the same hours as v_employee_metrics_hourly, but avoids that view, which
-   * would merge all events first.
+   * 30 in India. The query avoids the {@code v_employee_metrics_hourly} view, which would merge all
+   * events first.
    */
   private static final String ACTIVITY =
       """

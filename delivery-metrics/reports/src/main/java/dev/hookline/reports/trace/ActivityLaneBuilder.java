@@ -9,10 +9,14 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 
-/** Adds the reviews and the CI runs of a change to its timeline, each kind as one lane. */
+/**
+ * Adds the reviews and the CI runs of a change to its timeline, as one row of bars for the reviews
+ * and one for the runs.
+ */
 final class ActivityLaneBuilder {
   /**
-   * How many activities the list of steps shows at its start and at its end. The rest are omitted.
+   * How many of the first and of the last reviews or CI runs are listed as steps of the timeline.
+   * Those in between are omitted.
    */
   private static final int LISTED_AT_EACH_END = 5;
 
@@ -66,7 +70,10 @@ final class ActivityLaneBuilder {
     }
   }
 
-  /** Returns a text such as "3 passed", or an empty text if no activity has the level. */
+  /**
+   * Counts the reviews or CI runs with a colour level such as {@code good}, and returns a text such
+   * as "3 passed". The text is empty if there are none.
+   */
   private static String count(List<Activity> activities, String level, String verb) {
     long count =
         activities.stream().filter(activity -> activity.period.level().equals(level)).count();

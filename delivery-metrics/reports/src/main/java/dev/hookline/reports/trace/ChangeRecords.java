@@ -12,7 +12,7 @@ import java.util.Optional;
  * The rows that the page of one change is built from.
  *
  * @param revert the change that reverted this change; {@link ResultRow#MISSING} if there is none
- * @param ticketStarts the transitions of the tickets to an "in progress" status
+ * @param ticketStarts the transitions of the change's issues to an "in progress" status
  * @param reviewerLogins the login of each reviewer, keyed by person; empty if people are hidden
  */
 record ChangeRecords(

@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Derives how far a change has come on its way to production, for the search and the change's page.
  *
- * @param change the row of {@code fact_changes}, with {@code is_guess}; missing before the merge
+ * @param change the row of {@code fact_changes}, with {@code is_guess}; {@link ResultRow#MISSING}
+ *     before the merge
  * @param pullRequest the row of {@code fact_pull_requests}; missing for a direct commit
  * @param deployments the first deployment of the change to each service, oldest first
  */
@@ -72,8 +73,8 @@ public record ChangeStatus(ResultRow change, ResultRow pullRequest, List<ResultR
   }
 
   /**
-   * Returns whether the change counts as live only because of a guess. Even if the link to its
-   * first deployment is a guess, a later deployment can prove that it is live.
+   * Returns whether it is only a guess that the change is live. This is false once any deployment
+   * is known to contain the change, even if its first deployment is a guess.
    */
   public boolean isProbablyLive() {
     return state() == ChangeState.LIVE
@@ -107,16 +108,16 @@ public record ChangeStatus(ResultRow change, ResultRow pullRequest, List<ResultR
   }
 
   /**
-   * Returns the change's row or, before the merge, the pull request's row. The two tables share
-   * most columns.
+   * Returns the row of {@code fact_changes} or, before the merge, the row of {@code
+   * fact_pull_requests}. The two tables share most columns.
    */
   public ResultRow row() {
     return change.exists() ? change : pullRequest;
   }
 
   /**
-   * Returns the start of the lead time. This is the time of the first commit, but no later than
-   * when the pull request was opened or the commit was pushed.
+   * Returns the start of the lead time: the time of the first commit, or the time at which the pull
+   * request was opened (or the direct commit pushed) if that is earlier.
    */
   Instant startedAt() {
     ResultRow row = pullRequest.exists() ? pullRequest : change;

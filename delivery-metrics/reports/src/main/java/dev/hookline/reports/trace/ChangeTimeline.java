@@ -9,7 +9,7 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Builds the timeline of a change, from the creation of its tickets to any failure or revert. */
+/** Builds the timeline of a change, from the creation of its issues to any failure or revert. */
 final class ChangeTimeline {
   private final ChangeRecords records;
   private final ChangeStatus status;

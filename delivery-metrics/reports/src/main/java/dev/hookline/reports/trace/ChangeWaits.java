@@ -36,7 +36,10 @@ final class ChangeWaits {
       @Nullable Instant to,
       long seconds,
       long workingSeconds) {
-    /** Returns the working time as text; empty if all of the wait is working time. */
+    /**
+     * Returns the part of this wait that lies within working hours, as text. The text is empty if
+     * that is the whole wait.
+     */
     String workingTime() {
       return workingSeconds < seconds ? Numbers.workingDuration((double) workingSeconds) : "";
     }
@@ -119,8 +122,8 @@ final class ChangeWaits {
   }
 
   /**
-   * Adds a phase that starts where the previous one ended. An end before that start is moved up to
-   * the start.
+   * Adds a phase from the end of the previous phase to {@code until}, which is null if the phase is
+   * ongoing. The phase never ends before it starts.
    */
   private void add(String kind, Label label, String phrase, @Nullable Instant until) {
     Instant to = until == null ? null : Collections.max(List.of(previousEnd, until));

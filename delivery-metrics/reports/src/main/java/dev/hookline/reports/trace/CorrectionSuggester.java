@@ -10,15 +10,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Suggests lines for the catalog that would correct an incident or a deployment. Each line
- * identifies exactly one of them. Nothing is suggested for one that already has a correction,
- * because only the first correction applies.
+ * Suggests lines for the catalog that would correct an incident or a deployment. Nothing is
+ * suggested for an incident or deployment that already has a correction, because only the first
+ * correction applies.
  */
 final class CorrectionSuggester {
 
   /**
-   * The placeholder for the reason. Its angle brackets cause it to be quoted in YAML, so the user
-   * can replace it with a text that contains a comma or a colon.
+   * The placeholder for the reason in a suggested correction. Its angle brackets cause it to be
+   * quoted in YAML, so the user can replace it with a text that contains a comma or a colon.
    */
   private static final String REASON = "<your reason>";
 

@@ -16,10 +16,10 @@ import java.util.stream.Stream;
  * Reads one organisation's facts for the pages of changes, issues, deployments and incidents. Every
  * query has a row limit.
  *
- * <p>The queries read the tables directly, because a view would merge all rows of the organisation
- * before filtering them. {@link #select} therefore applies its condition twice. A subquery finds
- * the primary keys by reading a few columns, so that FINAL merges only their granules. The outer
- * condition then drops the rows whose newest version no longer matches.
+ * <p>The queries read the fact tables directly, because a view would merge all rows of the
+ * organisation before filtering them. {@link #select} therefore applies its condition twice. A
+ * subquery finds the primary keys by reading a few columns, so that FINAL merges only their
+ * granules. The outer condition then drops the rows whose newest version no longer matches.
  */
 final class FactQueries {
   static final int MAX_LISTED = 100;
@@ -195,8 +195,8 @@ final class FactQueries {
   }
 
   /**
-   * Returns the previous or next deployment of the same service: any production deployment if the
-   * given one is in production, and otherwise one to the same environment.
+   * Returns the previous or next deployment of the same service. For a production deployment, all
+   * production environments are searched; for any other, only its own environment.
    */
   ResultRow neighbour(ResultRow deployment, boolean isNext) {
     String condition =
@@ -242,9 +242,9 @@ final class FactQueries {
   }
 
   /**
-   * Returns the CI runs for a change's commits, and for its branch while the change was open. The
-   * time limit is needed because a branch name can be reused later. The branch is ignored if it has
-   * the name of the base branch, which can happen in a fork.
+   * Returns the CI runs for a change's commits, and the runs on its branch while the change was
+   * open (a branch name can be reused later). Scheduled runs are left out. The branch is ignored if
+   * it is named like the base branch, as can happen in a fork.
    */
   List<ResultRow> runsOf(ChangeStatus status, Instant now) {
     String query =
@@ -278,7 +278,7 @@ final class FactQueries {
     return rowsForKeys(Sql.of(query), keys);
   }
 
-  /** Returns the transitions of tickets into a status that means "in progress", oldest first. */
+  /** Returns the transitions of issues into a status that means "in progress", oldest first. */
   List<ResultRow> startsOf(List<ResultRow> tickets) {
     String query =
         """

@@ -25,22 +25,25 @@ final class FailureSteps {
     };
   }
 
-  /** Returns the phrase that follows "It failed, and" for a deployment without a recovery time. */
+  /**
+   * Returns the words that complete "It failed, and ..." for a deployment without a recovery time,
+   * such as "has not recovered yet".
+   */
   static String withoutRecovery(ResultRow deployment) {
     return hasEvents(deployment) ? "has not recovered yet" : "its recovery time is not known";
   }
 
   /**
-   * Returns whether a deployment failed according to events, rather than only by a correction in
-   * the catalog.
+   * Returns whether events show that a deployment failed. It is false if only a correction in the
+   * catalog marks it as failed.
    */
   static boolean hasEvents(ResultRow deployment) {
     return deployment.isTrue("failed") && !deployment.text("failure").equals("correction");
   }
 
   /**
-   * Adds the span from a deployment to its recovery, and the steps in between. Does nothing unless
-   * events show that the deployment failed.
+   * Adds a failed deployment's failure, rollback and recovery to a timeline. Does nothing unless
+   * {@link #hasEvents} is true.
    */
   static void addTo(TimelineBuilder timeline, ResultRow deployment) {
     if (!hasEvents(deployment)) {

@@ -13,11 +13,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Builds the page of a ticket, which shows its statuses, its changes, and when they went live.
+ * Builds the page of an issue, which shows its statuses, its changes, and when they went live.
  *
- * @param issue {@link ResultRow#MISSING} if no event about the ticket itself has arrived
- * @param changes the changes of the ticket, its children and its grandchildren; oldest first
- * @param isTruncated whether some of these tickets or changes were left out because of a row limit
+ * @param issue {@link ResultRow#MISSING} if no event about the issue itself has arrived
+ * @param changes the changes of the issue, its children and its grandchildren; oldest first
+ * @param isTruncated whether some of these issues or changes were left out because of a row limit
  */
 record IssuePage(
     String key,
@@ -28,7 +28,7 @@ record IssuePage(
     boolean isTruncated,
     Wording wording) {
 
-  /** Reads a ticket with its children and changes. Returns empty if no event mentions the key. */
+  /** Reads an issue with its children and changes. Returns empty if no event mentions the key. */
   static Optional<IssuePage> read(FactQueries facts, String key, Wording wording) {
     ResultRow issue = facts.issue(key);
     List<ResultRow> children = facts.childrenOf(List.of(key));
@@ -89,8 +89,8 @@ record IssuePage(
   }
 
   /**
-   * Returns sentences that say how many of the ticket's changes are live. Reverts and closed pull
-   * requests are not counted, because they do not deliver the ticket.
+   * Returns sentences that say how many of the issue's changes are live. Reverts and closed pull
+   * requests are not counted, because they do not deliver the issue.
    */
   private String progress() {
     List<ChangeStatus> delivering =

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Builds the timeline of a ticket, with a lane for each status and a lane for each change. */
+/** Builds the timeline of an issue, with a lane for each status and a lane for each change. */
 final class IssueTimeline {
   private final Wording wording;
   private final TimelineBuilder timeline;
@@ -68,8 +68,9 @@ final class IssueTimeline {
   }
 
   /**
-   * Returns whether an issue's current status is consistent with its known transitions. It must be
-   * the status that the last transition set or, without any transition, a possible initial status.
+   * Returns whether an issue's current status equals {@code lastSet}, the status after its last
+   * known transition. If no transition is known, returns whether the status could be the initial
+   * one.
    */
   private static boolean follows(@Nullable String lastSet, String status, String category) {
     return lastSet == null ? category.isEmpty() || category.equals("new") : lastSet.equals(status);

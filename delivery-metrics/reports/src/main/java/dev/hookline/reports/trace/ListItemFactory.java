@@ -19,7 +19,7 @@ record ListItemFactory(Wording wording) {
     return "deployment:" + deployment.text("deployment_key");
   }
 
-  /** Returns the label of the step at which a deployment went live. */
+  /** Returns a timeline label such as "Deployed to payments", which links to the deployment. */
   static Label deployedTo(ResultRow deployment, String detail) {
     return new Label("Deployed to " + deployment.text("service"), detail, link(deployment));
   }
@@ -44,8 +44,8 @@ record ListItemFactory(Wording wording) {
   }
 
   /**
-   * Returns the name of a deployment's environment, or a substitute if it has none, as with a
-   * release, a tag or a workflow.
+   * Returns the name of a deployment's environment. If it has none, as with a tag, returns
+   * "production" or "an unnamed environment".
    */
   static String environment(ResultRow deployment) {
     if (!deployment.text("environment").isEmpty()) {

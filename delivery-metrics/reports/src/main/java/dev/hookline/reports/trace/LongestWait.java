@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The longest wait of a change, in calendar time. The change's page highlights the same wait.
  *
- * @param part pickup, review or deploy; coding does not count as waiting
+ * @param part {@code pickup}, {@code review} or {@code deploy}; coding does not count as waiting
  * @param label completes the sentence "it waited longest ...", such as "for the first review"
  * @param seconds the duration in calendar time
  * @param workingTime such as "27 working min"; empty if all of the wait is working time

@@ -50,7 +50,10 @@ record TimeAxis(Instant from, Instant to, ZoneId zone) {
           new Interval(5, ChronoUnit.YEARS, "yyyy"),
           new Interval(50, ChronoUnit.YEARS, "yyyy"));
 
-  /** Returns the position of a time, which is 0 or 1 for a time outside the axis. */
+  /**
+   * Returns the position of a time on this axis, from 0 to 1. A time outside the axis is clamped to
+   * the nearer end.
+   */
   double position(Instant time) {
     double share = (double) Duration.between(from, time).toMillis() / length().toMillis();
     return Math.round(Math.max(0, Math.min(1, share)) * 1e5) / 1e5;

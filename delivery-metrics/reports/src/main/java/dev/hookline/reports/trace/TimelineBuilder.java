@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Collects the waits and steps of an object, and lays them out on one axis. */
+/**
+ * Builds the timeline on the page of a change, issue, deployment or incident. It consists of lanes
+ * (rows of bars on a time axis) and steps (a chronological list of what happened).
+ */
 public final class TimelineBuilder {
   private static final Duration MIN_LENGTH = Duration.ofMinutes(2);
 
@@ -38,8 +41,8 @@ public final class TimelineBuilder {
   /**
    * A row of the timeline.
    *
-   * @param kind ticket, coding, pickup, review, deploy, failure, reviews, runs, event or change. In
-   *     a lane of kind change, each bar's level is the kind of its wait, such as review
+   * @param kind what the lane shows, such as {@code coding}, {@code deploy} or {@code runs}. In a
+   *     {@code change} lane, each bar's {@code level} names a phase, such as {@code review}
    * @param value the lane's duration or count, as text
    */
   public record Lane(String kind, Label label, String value, boolean longest, List<Bar> bars) {}

@@ -44,7 +44,10 @@ public record TracePage(
       return new Property(label, text.isEmpty() ? List.of() : List.of(new Text(text, link)));
     }
 
-    /** Creates a property with one value for each name, which links to {@code kind:name}. */
+    /**
+     * Creates a property whose values are the names, each linked to {@code kind:name}, such as
+     * {@code team:core}.
+     */
     static Property linking(String label, String kind, List<String> names) {
       return new Property(
           label, names.stream().map(name -> new Text(name, kind + ":" + name)).toList());

@@ -42,8 +42,8 @@ public final class TraceReader {
   }
 
   /**
-   * Reads a ticket by its {@code issue_key}. A ticket has a page even if it is only mentioned by
-   * changes or by child tickets.
+   * Reads an issue by its {@code issue_key}. An issue has a page even if it is only mentioned by
+   * changes or by child issues.
    */
   public Optional<TracePage> issue(String key) {
     return IssuePage.read(facts, key, wording).map(IssuePage::page);

@@ -73,7 +73,7 @@ public record Wording(ZoneId zone, Instant now) {
     return Numbers.duration((double) seconds(from, to));
   }
 
-  /** Joins names as "a, b and c", or "a, b, c and 9 more". */
+  /** Joins names as "a, b and c". More than four are shortened, as in "a, b, c and 9 more". */
   static String names(List<String> names) {
     int last = Math.min(names.size() - 1, MAX_NAMES);
     if (last < 1) {
@@ -104,8 +104,8 @@ public record Wording(ZoneId zone, Instant now) {
   }
 
   /**
-   * Returns a sentence to append that quotes the reason for a row's correction; empty if the row
-   * has no correction.
+   * Returns a sentence that quotes the reason why the catalog corrects this deployment or incident;
+   * empty if it is not corrected.
    */
   static String correction(ResultRow row) {
     return row.has("correction")

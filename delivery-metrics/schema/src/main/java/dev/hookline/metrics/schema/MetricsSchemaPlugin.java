@@ -3,7 +3,7 @@ package dev.hookline.metrics.schema;
 import dev.hookline.schema.SchemaPlugin;
 import java.util.Set;
 
-/** Adds the catalogs, the facts and the findings, and the views on them. */
+/** Adds the tables for catalogs, facts and findings, and their views, to the ClickHouse schema. */
 public final class MetricsSchemaPlugin implements SchemaPlugin {
 
   @Override

@@ -7,21 +7,22 @@ import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
 /**
- * Updates the facts of the small scopes at a limited rate. An update takes some 30 queries, whether
- * it covers one new event or a hundred. A token bucket therefore batches a steady stream of events
+ * Calls {@link FactStore#update} at a limited rate. An update takes some 30 queries, whether it
+ * covers one new event or a hundred. A token bucket therefore batches a steady stream of events
  * into fewer updates, while occasional events are processed at once.
  */
 final class FactsTask implements PeriodicTask {
 
   /**
-   * How often to poll. A poll that finds no new objects costs one metadata query, and takes no
-   * token.
+   * How often to poll for new objects. A poll that finds none is cheap, and does not count towards
+   * the rate limit.
    */
   static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
   /**
-   * The refill interval of the token bucket. Together with a checkpoint and the update itself, it
-   * lets an event reach the metrics within 10 seconds.
+   * The refill interval of the token bucket, and so the time between updates under steady load.
+   * Adding a Flink checkpoint and the update itself, an event reaches the metrics in about 10
+   * seconds.
    */
   private static final long NANOS_PER_TOKEN = Duration.ofSeconds(7).toNanos();
 

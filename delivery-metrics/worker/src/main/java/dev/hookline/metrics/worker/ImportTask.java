@@ -37,14 +37,14 @@ final class ImportTask implements PeriodicTask {
 
   /**
    * The import interval for a connection with webhooks. It is long, because the import then only
-   * has to fill the gaps that reconciling cannot.
+   * has to find the missed events that reconciling cannot recover.
    */
   private static final Duration INTERVAL_WITH_WEBHOOKS = Duration.ofDays(1);
 
   /**
-   * The redelivery window for a connection without webhooks, used instead of the provider's window
-   * of several days. Otherwise a single past delivery, such as a ping, would make the import skip
-   * those days and wait for webhooks that never come.
+   * Replaces the provider's redelivery window for a connection without webhooks. Once any webhook
+   * has arrived, even a ping, an import leaves out the events within that window. With the usual
+   * several days, it would wait for webhooks that never come.
    */
   private static final Duration WINDOW_WITHOUT_WEBHOOKS = Duration.ofMinutes(10);
 
@@ -113,8 +113,9 @@ final class ImportTask implements PeriodicTask {
   }
 
   /**
-   * Returns whether {@code hookline connect} has run since the last import. A checkpoint in the
-   * future also counts, because it comes from a wrong clock and could hide a later connect.
+   * Returns whether {@code hookline connect} has run since the last import started. Also returns
+   * true if that start lies in the future, because the clock was then wrong and the order is
+   * unknown.
    */
   private boolean needsFullImport(ImportCheckpoint checkpoint, Instant now) {
     return connection.connectedAt().isAfter(checkpoint.startedAt())

@@ -52,14 +52,14 @@ public final class MetricsWorkerPlugin implements WorkerPlugin {
   private static final Duration LARGE_FACTS_INTERVAL = Duration.ofMillis(200);
 
   /**
-   * The interval of {@link ParentFetcher}. At about 50 requests per round, it uses an eighth of a
-   * GitHub token's 5,000 requests per hour.
+   * The interval of {@link ParentFetcher}. At about 50 requests per run, it uses an eighth of the
+   * 5,000 requests per hour that GitHub allows a token.
    */
   private static final Duration PARENTS_INTERVAL = Duration.ofMinutes(5);
 
   private static final Duration COMMITS_INTERVAL = Duration.ofSeconds(30);
 
-  /** The fact store; empty if the writer's password is not configured. */
+  /** The fact store; empty if the password of ClickHouse's writer user is not configured. */
   private Optional<FactStore> facts = Optional.empty();
 
   @Override
@@ -111,7 +111,8 @@ public final class MetricsWorkerPlugin implements WorkerPlugin {
   }
 
   /**
-   * Returns the task that updates the large scopes, and warns if the daily check found stale facts.
+   * Returns the task that calls {@link FactStore#updateLarge}, and warns about any {@link
+   * FactStore#staleScopes}.
    */
   private static PeriodicTask largeFactsTask(FactStore facts) {
     String fault = "fault: the daily check corrected stale facts of %s in %s; please report it";
@@ -123,9 +124,7 @@ public final class MetricsWorkerPlugin implements WorkerPlugin {
                 .toList());
   }
 
-  /**
-   * Returns the task that fetches the ancestors of deployed commits whose content is only guessed.
-   */
+  /** Returns the task that fetches missing ancestors of deployed commits from GitHub. */
   private static PeriodicTask parentsTask(
       WorkerConfig config, String org, ApiConfig.GitHub github, Secret secret) {
     GitHubApi api = new GitHubApi(github, org, Sleeper.SYSTEM, LOG::info);

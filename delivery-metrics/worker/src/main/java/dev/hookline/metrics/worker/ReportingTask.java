@@ -5,7 +5,8 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * A periodic task that runs an action, and reports the first of its current problems as a warning.
+ * A periodic task that runs an action. Its warning is the first entry of a supplied list of
+ * problems.
  */
 final class ReportingTask implements PeriodicTask {
   private final Runnable round;

@@ -82,8 +82,9 @@ public final class PipelineBench extends Benchmark {
   private Installation installation;
 
   /**
-   * Supplies the number of records whose offsets the job has committed. The sink limits its
-   * uncommitted data, so the inserts are never far behind.
+   * Supplies the number of Kafka records whose offsets the job has committed. It stands in for the
+   * number of inserted rows, which is never far behind, because the sink limits how much it
+   * buffers.
    */
   private LongSupplier committedRecords;
 
@@ -118,7 +119,8 @@ public final class PipelineBench extends Benchmark {
   }
 
   /**
-   * Measures the job again on the large state, with far less memory than RocksDB's filters need.
+   * Measures the job's throughput with the large deduplication state again, but with far less
+   * memory than RocksDB's Bloom filters need.
    */
   private void drainWithLittleMemory() {
     int more = events / 3;
@@ -321,7 +323,7 @@ public final class PipelineBench extends Benchmark {
         .start();
   }
 
-  /** Removes the state, the offsets and the rows of a job. */
+  /** Deletes the job's Flink state, its Kafka offsets and its rows in ClickHouse. */
   private void reset() throws IOException {
     FileTree.delete(stack.directory().data("flink"));
     try (Admin admin = Admin.create(installation.kafka().clientSettings())) {
@@ -341,8 +343,8 @@ public final class PipelineBench extends Benchmark {
   }
 
   /**
-   * Returns an installation for the benchmark's servers. There is no gateway and the audit needs
-   * none, so Flink's URL stands in for it.
+   * Returns an {@code Installation} that describes the benchmark's servers, for the audit. No
+   * gateway runs, so Flink's URL is used as a placeholder for the gateway's.
    */
   private Installation installation() {
     EmbeddedClickHouse server = stack.clickHouse();

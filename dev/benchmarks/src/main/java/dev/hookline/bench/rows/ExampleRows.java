@@ -24,7 +24,7 @@ import java.util.UUID;
  */
 public final class ExampleRows {
 
-  /** The maximum number of rows, which keeps all of them within the month. */
+  /** The maximum number of rows, which ensures that all rows, 1 ms apart, lie within one month. */
   public static final long MAX_ROWS = 1_000_000_000;
 
   private static final Instant FIRST = Instant.parse("2026-03-01T00:00:00Z");

@@ -11,12 +11,15 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.concurrent.ExecutionException;
 
-/** Inserts sealed blocks with client-v2 and the sink's settings. Thread-safe. */
+/**
+ * Inserts sealed blocks with ClickHouse's Java client (client-v2) and the sink's settings.
+ * Thread-safe.
+ */
 public final class BareInserter implements AutoCloseable {
 
   private final Client client;
 
-  /** Creates a client for one database. It does not connect yet. */
+  /** Creates a client that inserts into the given database. */
   public BareInserter(String url, String password, String database) {
     this.client =
         new Client.Builder()

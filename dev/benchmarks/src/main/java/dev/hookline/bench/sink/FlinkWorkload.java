@@ -30,7 +30,6 @@ final class FlinkWorkload implements Workload {
   private static final double MIB = 1 << 20;
   private static final int CHECKPOINT_HISTORY_SIZE = 10_000;
 
-  /** The timeout of each request to the cluster. */
   private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
   private final VariantTask task;

@@ -62,8 +62,8 @@ public final class SinkBench extends Benchmark {
           "CREATE TABLE bench_shards AS bench_events ENGINE = Distributed(two, hookline, bench_events, cityHash64(event_id))");
 
   /**
-   * The definition of a two-shard cluster. Its ports are dummies, because only the sink uses the
-   * definition, and it has the shards' real URLs.
+   * ClickHouse's configuration for a cluster of two shards. Its ports are dummies, because the sink
+   * connects to the shards by the URLs in its own settings.
    */
   private static final String CLUSTER =
       """

@@ -19,7 +19,6 @@ import org.apache.flink.streaming.api.datastream.DataStream;
 import org.apache.flink.table.api.TableDescriptor;
 import org.apache.flink.table.api.bridge.java.StreamTableEnvironment;
 
-/** Creates the compared sinks. */
 final class SinkFactory {
   /**
    * The JDBC batch size for each row size, which is about the number of rows in a full block of
@@ -70,8 +69,8 @@ final class SinkFactory {
   }
 
   /**
-   * Adds Flink's JDBC sink to the stream. For small rows, the events are first reduced to their six
-   * columns, because that sink copies each element.
+   * Adds Flink's JDBC sink to the stream. For {@link RowSize#SMALL}, each event is first mapped to
+   * a row of six columns, because the JDBC sink would otherwise copy the whole event.
    */
   static void insertWithJdbc(VariantTask task, DataStream<NormalizedEvent> events) {
     if (task.size() == RowSize.LARGE) {

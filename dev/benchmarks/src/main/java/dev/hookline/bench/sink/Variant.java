@@ -5,7 +5,7 @@ import java.util.Locale;
 
 /** The ways of writing rows that {@link SinkBench} compares, each with its checkpoint interval. */
 enum Variant {
-  /** The baseline: client-v2 with prepared blocks. */
+  /** The baseline, which inserts prepared blocks with ClickHouse's Java client, without Flink. */
   CLIENT(Duration.ZERO),
   EXACTLY_ONCE_1S(Duration.ofSeconds(1)),
   EXACTLY_ONCE_5S(Duration.ofSeconds(5)),

@@ -29,7 +29,7 @@ record VariantTask(
   static final String TABLE = "bench_events";
 
   /**
-   * The result of the process. Only {@code rowsWritten} includes the warm-up.
+   * The measurements of one variant. Only {@code rowsWritten} includes the warm-up.
    *
    * @param checkpoints the checkpoints that completed during the measurement
    */
@@ -40,7 +40,6 @@ record VariantTask(
       double serverMicrosPerRow,
       List<Checkpoint> checkpoints) {}
 
-  /** Duration and size of a completed checkpoint. */
   record Checkpoint(double millis, double mebibytes) {}
 
   Path file(String name) {

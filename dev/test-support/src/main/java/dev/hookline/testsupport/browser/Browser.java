@@ -41,7 +41,7 @@ public final class Browser implements AutoCloseable {
 
   private final ChromeDriver driver;
 
-  /** Starts the browser, or skips the test if it is not installed. */
+  /** Starts the browser, or skips the test if Chromium is not installed. */
   public Browser() {
     assumeTrue(isInstalled(), "chromedriver is not on the PATH; install Debian's chromium-driver");
     // With both paths given, Selenium Manager never runs, so nothing is downloaded.
@@ -67,7 +67,7 @@ public final class Browser implements AutoCloseable {
     return Executables.find("chromedriver").isPresent() && Executables.find("chromium").isPresent();
   }
 
-  /** Sets the width in pixels, and the theme: light or dark. */
+  /** Sets the viewport's width in pixels, and the theme, which is {@code light} or {@code dark}. */
   public void emulate(int width, String theme) {
     driver.executeCdpCommand(
         "Emulation.setDeviceMetricsOverride",

@@ -24,7 +24,6 @@ class ContainerServer implements Server {
     this.endpoint = endpoint;
   }
 
-  /** Starts a component and waits until it is ready. */
   static ContainerServer start(ServerType type) {
     DockerImageName image = DockerImageName.parse(ContainerImages.of(type));
     return switch (type) {

@@ -43,7 +43,10 @@ public final class Containers {
     return error;
   }
 
-  /** Adds the registry from Testcontainers' configuration, if it names one. */
+  /**
+   * Prefixes the image's name with the registry from Testcontainers' configuration, if there is
+   * one.
+   */
   private static String withRegistry(String image) {
     return ImageNameSubstitutor.instance()
         .apply(DockerImageName.parse(image))

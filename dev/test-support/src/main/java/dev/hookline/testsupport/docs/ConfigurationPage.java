@@ -29,7 +29,8 @@ public final class ConfigurationPage {
   private ConfigurationPage() {}
 
   /**
-   * Asserts that the section lists exactly the record's settings, with their defaults and limits.
+   * Asserts that the section under {@code heading} lists exactly the settings of the Java record,
+   * with their defaults and allowed ranges.
    */
   public static void assertDocuments(String heading, Class<? extends Record> type)
       throws IOException {

@@ -24,7 +24,7 @@ public record Releases(Path root) {
   }
 
   /**
-   * Lists the directory of each release. Its name is the version.
+   * Lists the directories in {@code dev/releases}, each of which is named after a version.
    *
    * @throws IllegalStateException if there is none
    */

@@ -39,7 +39,7 @@ public final class StubServer implements AutoCloseable {
     return this;
   }
 
-  /** Responds 503 to the next {@code times} requests. */
+  /** Responds 503 to the next {@code times} requests for this path and query. */
   public StubServer failNext(String pathAndQuery, int times) {
     pendingFailures.put(pathAndQuery, times);
     return this;

@@ -113,7 +113,10 @@ final class FaultFilter {
     return Optional.of(forwarded);
   }
 
-  /** Gives an unused fault back to the proxy, at the end of the request or connection. */
+  /**
+   * Makes the {@link OneShotFault} that this request reserved available to other requests, unless
+   * it was applied. Called when the request or the connection ends.
+   */
   synchronized void releaseFault() {
     if (fault != null) {
       fault.unclaim();

@@ -168,7 +168,8 @@ public final class FaultyProxy implements AutoCloseable {
   }
 
   /**
-   * Returns a counter of the responses to later matching requests whose head contains a text.
+   * Returns a counter for the responses that contain {@code text}. It sees only later requests that
+   * contain {@code marker}.
    *
    * @param marker a text in the request's head
    * @param text a text in the response's head, in upper or lower case, such as {@code "HTTP/1.1

@@ -21,7 +21,7 @@ final class HttpHead {
     complete = false;
   }
 
-  /** Adds bytes up to the end of the head, and returns their number. */
+  /** Appends the chunk's bytes up to the end of the HTTP head, and returns how many it consumed. */
   int add(byte[] chunk, int length) {
     int consumed = 0;
     while (consumed < length && !complete) {

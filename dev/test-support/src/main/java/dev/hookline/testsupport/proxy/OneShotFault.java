@@ -51,7 +51,7 @@ public final class OneShotFault {
     return bodyBytes == Long.MAX_VALUE;
   }
 
-  /** Returns the number of bytes of the body before the cut. */
+  /** Returns how many bytes of the request's body are forwarded before the connection is cut. */
   long bodyBytes() {
     return bodyBytes;
   }

@@ -66,8 +66,8 @@ final class ProxiedConnection {
   }
 
   /**
-   * Closes the connection to the server, waits for the hold to end, and opens a new connection,
-   * because the server would close an idle connection during a long hold.
+   * Closes the connection to the server, waits until the {@link RequestHold} ends, and reconnects.
+   * Otherwise the server would close the idle connection during a long hold.
    */
   private void reconnectAfterHold() throws IOException, InterruptedException {
     Socket idle = server;

@@ -6,7 +6,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 
 /**
- * A complete backup.
+ * A backup that was written completely, either full or incremental.
  *
  * @param name its time in UTC, such as {@code 20260301T020000.123Z}
  * @param base the name of the full backup that it builds on; a full backup has its own name
@@ -23,8 +23,8 @@ public record Backup(String name, String base) {
   }
 
   /**
-   * Returns the time in the backup's name. That is its start by ClickHouse's clock, or a later time
-   * if an earlier backup was made while the clock was ahead.
+   * Returns the time in the backup's name, which is its start by ClickHouse's clock. If the
+   * previous backup is dated in the future, the time is just after that backup's instead.
    */
   public Instant time() {
     return NAME.parse(name, Instant::from);

@@ -12,10 +12,10 @@ import java.util.Optional;
  * @param to an absolute folder on ClickHouse's machine, or the URL of a folder in an S3 bucket
  * @param accessKeyId for S3; without it, ClickHouse uses credentials of its own
  * @param secretAccessKey for S3
- * @param interval the time between two scheduled backups; without it, the worker makes none
+ * @param interval the time between two scheduled backups; if empty, the worker makes no backups
  * @param fullInterval how old the newest full backup may get before another full backup is made
- * @param keep how many chains (a full backup with its incremental backups) the worker keeps if the
- *     folder is on its own machine; 0 keeps all
+ * @param keep how many chains (a full backup with its incremental backups) to keep; 0 keeps all.
+ *     The worker removes old chains only from a folder on its own machine
  */
 public record BackupConfig(
     @Setting(example = "https://my-bucket.s3.eu-west-1.amazonaws.com/hookline") Optional<String> to,
@@ -28,7 +28,6 @@ public record BackupConfig(
   /** Matches a folder or a URL without quotes, globs and credentials. */
   private static final String LOCATION = "(/|https?://(?!.*@))[^'\\\\*?{}\\p{Cntrl}]+";
 
-  /** Validates the location, and the settings that depend on each other. */
   public BackupConfig {
     if (to.isPresent() && !to.get().matches(LOCATION)) {
       throw new SettingException(

@@ -12,8 +12,8 @@ import java.util.stream.Stream;
 
 /**
  * Builds and runs the SQL by which ClickHouse accesses the folder or bucket with the backups. Paths
- * and credentials are written as literals, because BACKUP and RESTORE are DDL, and a query
- * parameter would put a secret into a URL.
+ * and credentials are written as SQL literals, because a query parameter would put a secret into
+ * the request's URL.
  */
 final class BackupLocation {
 
@@ -45,8 +45,8 @@ final class BackupLocation {
   }
 
   /**
-   * Returns the SQL that follows TO in a BACKUP or FROM in a RESTORE. It ends with a SETTINGS
-   * clause, to which the caller may append.
+   * Returns the SQL that follows {@code TO} in a {@code BACKUP}, or {@code FROM} in a {@code
+   * RESTORE}. It ends with a {@code SETTINGS} clause, to which the caller may append.
    */
   String clause(Backup backup) {
     String clause = engine(backup) + " SETTINGS async = 0";
@@ -66,12 +66,14 @@ final class BackupLocation {
     return "%s(%s, '%s')".formatted(isFolder() ? "file" : "s3", arguments(glob), format);
   }
 
-  /** Runs a statement that may hold the credentials, and returns the lines of its result. */
+  /** Runs a statement, and returns the lines of its result. Credentials are masked in errors. */
   List<String> read(String sql) {
     return run(writer, sql);
   }
 
-  /** Runs a BACKUP or a RESTORE. */
+  /**
+   * Runs a {@code BACKUP} or {@code RESTORE} statement, with {@link #COPY_TIMEOUT} as its timeout.
+   */
   void copy(String sql) {
     run(writer.withTimeout(COPY_TIMEOUT), sql);
   }

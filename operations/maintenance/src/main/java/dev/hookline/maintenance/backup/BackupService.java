@@ -31,8 +31,8 @@ import java.util.regex.Pattern;
 
 /**
  * Creates, lists and restores the backups of one database. The list is read from the folder or
- * bucket itself, so backups are found even if ClickHouse has lost all data. Every method throws
- * {@link HooklineException}, whose message has no credentials. Thread-safe.
+ * bucket itself, so backups are found even if ClickHouse has lost all data. Failures are thrown as
+ * {@link HooklineException}, with credentials masked in the message. Thread-safe.
  */
 public final class BackupService {
 
@@ -42,7 +42,7 @@ public final class BackupService {
   /** The table that lists the backups that were made from this database or restored into it. */
   static final String STARTED = "started_backups";
 
-  /** The table of backups during which no data was missing. A database of 0.5.0 lacks it. */
+  /** The table that lists the backups made while no data was missing. Release 0.5.0 lacks it. */
   private static final String INTACT = "intact_backups";
 
   private static final Pattern MARKER =
@@ -55,7 +55,7 @@ public final class BackupService {
   private volatile OptionalLong lastScheduledNanos = OptionalLong.empty();
 
   /**
-   * Creates an instance. It does not contact ClickHouse.
+   * Creates the service for the configured backup location.
    *
    * @param writer a client of {@code hookline_writer}
    * @throws HooklineException if {@code backup.to} is not set
@@ -72,7 +72,10 @@ public final class BackupService {
     return location.root();
   }
 
-  /** Returns the complete backups whose full backup is complete too, the oldest first. */
+  /**
+   * Returns the backups that can be restored, oldest first. It leaves out unfinished backups, and
+   * incremental backups whose full backup is missing or unfinished.
+   */
   public List<Backup> list() {
     Set<Backup> complete = new HashSet<>();
     Set<Backup> unfinished = new HashSet<>();
@@ -117,8 +120,8 @@ public final class BackupService {
    * <p>The tables are checked before a full backup. If a part is damaged, an incremental backup
    * with a {@link #warning} is made instead, or the call fails if that is not possible.
    *
-   * @param full whether to force a full backup. If false, the call fails unless the database has
-   *     the data of the newest backup, which the new backup would supersede.
+   * @param full whether to force a full backup. If false, the call fails if the newest existing
+   *     backup was neither made from this database nor restored into it.
    */
   public Backup create(boolean full) {
     String id =
@@ -128,7 +131,10 @@ public final class BackupService {
     return create(id, full ? Optional.empty() : latest());
   }
 
-  /** Makes a backup, unless one is running or the newest is younger than the interval. */
+  /**
+   * Makes a backup if one is due, and returns it. Returns empty if a backup is running, if the
+   * newest is younger than the interval, or if there are neither backups nor events yet.
+   */
   public Optional<Backup> createIfDue(Duration interval) {
     // The id comes first, so that a backup that finishes between the two requests is in the list.
     Optional<String> id = nextId();
@@ -154,8 +160,8 @@ public final class BackupService {
   }
 
   /**
-   * Returns whether the newest backup is younger than the interval. If its time is in the future, a
-   * clock was wrong, so the last scheduled backup of this process is used instead.
+   * Returns whether the newest backup is younger than the interval. If that backup is dated in the
+   * future, it measures the time since this process last made a scheduled backup instead.
    */
   private boolean isYoungerThan(Backup newest, Duration interval) {
     Instant now = now();
@@ -183,10 +189,11 @@ public final class BackupService {
    * full backup with its incremental backups. Does nothing if the backups are not in a local
    * folder, if the new backup has a {@link #warning}, or if data is or was missing.
    *
-   * <p>A chain is neither counted nor removed if one of its backups was not made by {@link
-   * #createIfDue}, or is unknown to the database and so may be the only copy of lost data.
+   * <p>Only chains whose backups were all made by {@link #createIfDue} are counted and removed. A
+   * chain with a backup that the database does not list is kept, because it may be the only copy of
+   * lost data.
    *
-   * @param created the backup that was just made, which has the rows of all removed chains
+   * @param created the backup that was just made, which supersedes the removed chains
    */
   public List<String> removeOldChains(Backup created) {
     ChainFolder folder = new ChainFolder(Path.of(location()));
@@ -250,7 +257,8 @@ public final class BackupService {
    * Looks for data that the database has lost, and that an older backup may still have. It does not
    * rely on the last audit, because the loss may be newer.
    *
-   * @return what is missing and how to repair it, or why that is unknown; empty if nothing is
+   * @return a message that describes the loss, or why the search failed; empty if no data is
+   *     missing
    */
   public Optional<String> missingData() {
     try {
@@ -275,8 +283,8 @@ public final class BackupService {
   }
 
   /**
-   * Returns a name that sorts after all existing names, even if the clock was set back. The random
-   * increment keeps two workers from choosing the same folder.
+   * Returns a name for a new backup that sorts after all existing names. If the clock was set back,
+   * it adds a random time to the newest name, so that two workers choose different folders.
    */
   private String nextName() {
     Instant now = now();
@@ -289,8 +297,9 @@ public final class BackupService {
   }
 
   /**
-   * Chooses between a full and an incremental backup. If a part is damaged, it stays incremental,
-   * because that refers to the full backup's good copy of the part.
+   * Returns the backup to make: a full one if that is due, and otherwise an incremental one. If a
+   * table has a damaged part, it chooses an incremental backup, which reuses the intact copy of
+   * that part in the last full backup. It fails if there is no backup to build on.
    */
   private Backup chooseChain(String name, Optional<Backup> newest, List<String> tables) {
     Optional<Backup> incremental = newest.map(backup -> new Backup(name, backup.base()));
@@ -306,7 +315,10 @@ public final class BackupService {
 
   private record CheckedPart(String partPath, boolean isPassed, String message) {}
 
-  /** Describes a table's first damaged part, if any. BACKUP itself verifies no checksums. */
+  /**
+   * Runs {@code CHECK TABLE}, and describes the first damaged part, if any. {@code BACKUP} itself
+   * verifies no checksums.
+   */
   private Optional<String> check(String table) {
     Sql check = Sql.of("CHECK TABLE " + table + " SETTINGS check_query_single_value_result = 0");
     try {
@@ -335,7 +347,9 @@ public final class BackupService {
     }
   }
 
-  /** Fails if {@link #restore} would refuse a backup because of its release. Changes nothing. */
+  /**
+   * Fails if the backup's schema is too old or too new for {@link #restore}. Changes no live table.
+   */
   public void requireRestorable(Backup backup) {
     new Restore(writer, location, backup).requireCompatibleSchema();
   }
@@ -344,8 +358,8 @@ public final class BackupService {
    * Restores the rows of a backup that the database lacks. It removes no row, and fires no
    * materialized view. If it is interrupted, call it again.
    *
-   * <p>Migrate the database first. Afterwards, compute the hourly tables and the objects again: a
-   * backup does not copy all tables at the same instant.
+   * <p>Migrate the database first. Afterwards, recompute the hourly tables and the object tables,
+   * because a backup does not copy all tables at the same instant.
    *
    * @param progress receives each step, such as {@code restoring commits}
    */
@@ -358,8 +372,9 @@ public final class BackupService {
   }
 
   /**
-   * Returns the id of the next backup, or empty while one is running. ClickHouse accepts an id only
-   * once. So if another process starts a backup after this call, ours is rejected.
+   * Returns the id for the next {@code BACKUP} statement, or empty while a backup is running. The
+   * id acts as a lock: two processes that start at once get the same id, and ClickHouse rejects the
+   * second statement.
    */
   private Optional<String> nextId() {
     String prefix = "hookline-" + writer.database() + "-";

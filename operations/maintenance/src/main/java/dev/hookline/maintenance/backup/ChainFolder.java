@@ -26,7 +26,7 @@ record ChainFolder(Path root) {
    * {@code .unsynced} file marks the backup as incomplete. If the location is not a writable local
    * folder, nothing is synced.
    *
-   * @param copy lets ClickHouse write the backup
+   * @param copy runs the {@code BACKUP} statement
    */
   void writeDurably(Backup backup, Runnable copy) {
     if (!Files.isWritable(root)) {
@@ -67,7 +67,7 @@ record ChainFolder(Path root) {
     return Files.exists(scheduledMarker(backup));
   }
 
-  /** Removes the chains of these names, complete or not, and returns the names that existed. */
+  /** Deletes the folders of these chains, and returns the names of those that existed. */
   List<String> remove(Set<String> chains) {
     List<String> existing =
         chains.stream()

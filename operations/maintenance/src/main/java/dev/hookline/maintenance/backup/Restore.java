@@ -33,7 +33,10 @@ final class Restore {
   private static final String COMMAND = "restore";
   private static final Pattern VERSION_COLUMN = Pattern.compile("ReplacingMergeTree\\((\\w+)");
 
-  /** The settings of each INSERT. Small blocks bound the memory, as a payload may have 1 MiB. */
+  /**
+   * The settings of each {@code INSERT}. Blocks are small, because each row may hold a 1 MiB
+   * payload.
+   */
   private static final String INSERT_SETTINGS =
       """
       SETTINGS max_threads = 1, max_block_size = 1024, min_insert_block_size_bytes = 67108864,
@@ -95,8 +98,9 @@ final class Restore {
   }
 
   /**
-   * Restores a table as the staging table. RESTORE syncs no file, so a power cut can break every
-   * part. ClickHouse would then refuse to start, unless the table allows that many broken parts.
+   * Restores one table of the backup into the staging table. {@code RESTORE} syncs no file, so a
+   * power cut can break every part. The staging table therefore allows any number of broken parts,
+   * because ClickHouse would otherwise refuse to start.
    */
   private void stage(Source source) {
     String restore =
@@ -115,8 +119,8 @@ final class Restore {
   }
 
   /**
-   * Lists the backup's tables. The migration logs come first, and {@code started_backups} comes
-   * last, because its rows record that the database has the backup's data.
+   * Lists the backup's tables in the order in which they are restored. The migration logs come
+   * first. {@code started_backups} comes last, because its rows state that the backup was restored.
    */
   private List<Source> sources() {
     String sql =
@@ -143,7 +147,10 @@ final class Restore {
     return URLDecoder.decode(fileName, StandardCharsets.UTF_8);
   }
 
-  /** Refuses a backup that is too old, or newer than the database. It changes no live table. */
+  /**
+   * Fails if the backup is too old for this release, or has migrations that the database lacks. It
+   * changes no live table.
+   */
   void requireCompatibleSchema() {
     Set<String> live = MergeTreeTable.all(writer).keySet();
     for (Source source : sources().stream().filter(Source::isMigrationLog).toList()) {

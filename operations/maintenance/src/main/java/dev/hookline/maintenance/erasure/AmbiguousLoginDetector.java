@@ -17,7 +17,8 @@ import java.util.stream.Stream;
 
 /**
  * Decides whether a login is also an ordinary word, such as {@code main} or {@code kafka}. Because
- * no word list is complete, it also looks at how other people of this installation use the login.
+ * no word list is complete, it also looks at whether other people use the word in the stored data,
+ * for example in a branch name.
  */
 final class AmbiguousLoginDetector {
 
@@ -34,8 +35,9 @@ final class AmbiguousLoginDetector {
       UNION ALL SELECT DISTINCT arrayJoin(arrayConcat(labels, components, [toString(type), toString(priority), status, resolution])) FROM issues""";
 
   /**
-   * Selects the paths, branches and titles of other people that contain the login. The {@code
-   * private} external table holds the login, followed by all strings of the person.
+   * Selects the paths, branches and titles of other people that contain the login. The external
+   * table named {@code private} holds the login, followed by the person's logins, names and
+   * addresses.
    */
   private static final String USES_BY_OTHERS =
       """
@@ -127,8 +129,9 @@ final class AmbiguousLoginDetector {
   }
 
   /**
-   * Returns whether the login is the person's first name or extends their surname. For example,
-   * that is true of barbara and bliskov for Barbara Liskov, but not of kafka for Franz Kafka.
+   * Returns whether the login is the person's first name, or their surname with something added.
+   * That is true of {@code barbara} and {@code bliskov} for Barbara Liskov, but not of {@code
+   * kafka} for Franz Kafka.
    */
   private boolean isDerivedFromName(String login) {
     for (String name : person) {

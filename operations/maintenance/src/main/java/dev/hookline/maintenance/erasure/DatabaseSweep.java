@@ -47,8 +47,8 @@ final class DatabaseSweep {
   }
 
   /**
-   * Sweeps the tables, and returns the number of changed rows by table. The table of events must be
-   * first in the list.
+   * Replaces the erased strings in the tables, and returns the number of changed rows by table.
+   * {@code normalized_events} must be first in the list.
    */
   Map<String, Long> sweepTables(List<MergeTreeTable> tables, boolean allRows) {
     journal.load();
@@ -85,8 +85,8 @@ final class DatabaseSweep {
   }
 
   /**
-   * Refreshes the users' computed tables, so that they reflect the changes of this sweep and of
-   * earlier sweeps that were killed.
+   * Refreshes the tables that are computed from the swept tables, so that they lose the erased
+   * strings too. It also covers the changes of earlier sweeps that were killed.
    */
   void refresh(boolean allRows) {
     if (allRows || journal.hasNewErasures()) {
@@ -98,8 +98,8 @@ final class DatabaseSweep {
   }
 
   /**
-   * Sweeps the events that match an SQL condition. If a user's table fails, the next sweep of all
-   * tables handles it.
+   * Replaces the erased strings in the events that match an SQL condition. If a user's table cannot
+   * be updated, that is left to the next {@link #sweepTables}.
    */
   void sweepEvents(Sql events) {
     MergeTreeTable table = Objects.requireNonNull(MergeTreeTable.all(writer).get(EVENTS));
@@ -172,8 +172,8 @@ final class DatabaseSweep {
   }
 
   /**
-   * Sweeps rows of events, and then the texts that users' tables took from the removed payloads.
-   * Returns false if a user's table failed, and so may still have such texts.
+   * Removes the erased strings from these events, and then from the values that users' tables had
+   * extracted from the removed payloads. Returns false if a user's table could not be updated.
    */
   private boolean sweepEventRows(SweptRows rows) {
     sweepRows(rows, events -> userTables.beforePayloadRemoval(rows.partition(), events));

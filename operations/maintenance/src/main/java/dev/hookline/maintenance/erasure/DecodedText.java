@@ -33,7 +33,10 @@ final class DecodedText {
 
   private final String text;
 
-  /** The original offset of each character and of the text's end. Null if nothing was decoded. */
+  /**
+   * For each index in the decoded text, including its end, the index in the original text. Null if
+   * nothing was decoded.
+   */
   private final int @Nullable [] offsets;
 
   private DecodedText(String text, int @Nullable [] offsets) {

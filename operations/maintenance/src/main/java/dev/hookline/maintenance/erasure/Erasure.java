@@ -26,7 +26,7 @@ record Erasure(String keyId, String hash, int length, boolean isWord) {
         : Optional.empty();
   }
 
-  /** Returns the row in the format TabSeparated. */
+  /** Returns the row in ClickHouse's {@code TabSeparated} format, without a line break. */
   String line() {
     return keyId + "\t" + hash + "\t" + length + "\t" + isWord;
   }

@@ -8,7 +8,7 @@ import java.util.Optional;
 /**
  * Where erasures are kept outside ClickHouse.
  *
- * @param directory holds the key and the list of erasures; the first erasure creates both
+ * @param directory holds the HMAC key and the list of erasures; the first erasure creates both
  * @param key the HMAC key to use instead of the directory's key, for processes that share no disk
  */
 public record ErasureConfig(Optional<Path> directory, Optional<Secret> key) {
@@ -18,7 +18,6 @@ public record ErasureConfig(Optional<Path> directory, Optional<Secret> key) {
 
   private static final int MIN_KEY_LENGTH = 32;
 
-  /** Validates the key's length. */
   public ErasureConfig {
     if (key.isPresent() && key.get().reveal().length() < MIN_KEY_LENGTH) {
       throw new SettingException(

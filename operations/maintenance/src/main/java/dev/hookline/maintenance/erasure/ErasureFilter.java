@@ -6,15 +6,15 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Hides erased strings in the output of commands that read data which an erasure cannot change:
- * Kafka's records, and the events that wait in the outbox. It writes nothing. Not thread-safe.
+ * Hides erased strings when a command prints Kafka records, or events that wait in the outbox. An
+ * erasure cannot change that data, so it is filtered on output instead. Not thread-safe.
  */
 public final class ErasureFilter {
 
   private final Optional<Scrubber> scrubber;
 
   /**
-   * Loads the recorded erasures. The read-only analyst's client is enough for that.
+   * Loads the recorded erasures. A read-only ClickHouse user is enough.
    *
    * @throws HooklineException if ClickHouse fails, or there are erasures and their key is missing
    */
@@ -27,7 +27,7 @@ public final class ErasureFilter {
             : Optional.of(new Scrubber(store.key(erasures), erasures));
   }
 
-  /** Returns whether an event's body has an erased string, so that an erasure would remove it. */
+  /** Returns whether an event's body contains an erased string, and so must not be shown. */
   public boolean isErased(String source, String body) {
     return scrubber.isPresent()
         && !scrubber.get().scrubEvent(source, body, FieldRole.TEXT).equals(body);

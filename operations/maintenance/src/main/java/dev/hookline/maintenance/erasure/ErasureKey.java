@@ -30,7 +30,9 @@ final class ErasureKey {
     return HexFormat.of().formatHex(mac.doFinal(text.getBytes(UTF_8)));
   }
 
-  /** Returns an id of the key: the hash of the empty string, which is never a term. */
+  /**
+   * Returns an id of this key: the start of the hash of the empty string, which is never erased.
+   */
   String id() {
     return hash("").substring(0, 16);
   }

@@ -33,8 +33,8 @@ import java.util.stream.Collectors;
  * repeated, killed, or run concurrently with another sweep. If nothing was ever erased, it costs
  * one small query. Not thread-safe.
  *
- * <p>Sweeps return the number of changed rows by table. Every method throws {@link
- * HooklineException} if a server fails, or if there are erasures and their key is missing.
+ * <p>Sweeps return the number of changed rows by table. A {@link HooklineException} is thrown if a
+ * server fails, or if the HMAC key of the recorded erasures is missing.
  */
 public final class ErasureService implements AutoCloseable {
 
@@ -42,9 +42,9 @@ public final class ErasureService implements AutoCloseable {
    * What an erasure would do.
    *
    * @param rows the number of rows that would change, by table
-   * @param remainders the strings that would still contain the name
-   * @param discoveredPayloads how many payloads would be removed only because of strings that the
-   *     search found, rather than strings that the user gave
+   * @param remainders the values that would still contain the person's name afterwards
+   * @param discoveredPayloads how many payloads would be removed although they contain none of the
+   *     strings that the user gave, only strings that {@link PersonSearch} added
    * @param tables messages that say what would happen to the users' tables, and which data cannot
    *     be searched
    */
@@ -60,8 +60,8 @@ public final class ErasureService implements AutoCloseable {
   private static final List<SchemaPlugin> PLUGINS = SchemaPlugin.all();
 
   /**
-   * The order in which tables are swept. The events come first, so that a rebuild from their
-   * payloads cannot bring a name back, and computed tables come last.
+   * The order in which tables are swept. The events come first, because a rebuild could otherwise
+   * copy a name from their payloads into a table that was already swept. Computed tables come last.
    */
   private static final Comparator<MergeTreeTable> SWEEP_ORDER =
       Comparator.comparing((MergeTreeTable table) -> !table.name().equals(DatabaseSweep.EVENTS))
@@ -69,8 +69,8 @@ public final class ErasureService implements AutoCloseable {
               table -> PLUGINS.stream().anyMatch(plugin -> plugin.isComputed(table.name())));
 
   /**
-   * Selects the events whose person_id is a placeholder. Only Jira Data Center has logins as ids,
-   * so the subquery skips the events of all other providers.
+   * The SQL condition for events whose {@code person_id} was erased. The subquery only saves time:
+   * it skips sources without such ids, which are all except Jira Data Center.
    */
   private static final String HAS_ERASED_PERSON_ID =
       """
@@ -90,15 +90,12 @@ public final class ErasureService implements AutoCloseable {
   private final Set<String> warnings = new LinkedHashSet<>();
 
   /**
-   * Whether the hourly totals must be recomputed. It starts as true, because another process may
-   * have been killed between its sweep and its recount.
+   * Whether the hourly activity per person must be recomputed. It starts as true, because another
+   * process may have been killed after its sweep and before that step.
    */
   private boolean needsRecount = true;
 
-  /**
-   * Creates a service for the writer's database, and for the outbox if one is configured. It
-   * connects on first use.
-   */
+  /** Creates a service that erases in ClickHouse, and in the outbox if one is configured. */
   public ErasureService(ClickHouseClient writer, ErasureConfig config, OutboxConfig outbox) {
     this.writer = writer;
     this.store = new ErasureStore(writer, config);
@@ -111,7 +108,7 @@ public final class ErasureService implements AutoCloseable {
     return store.synchronize(List.of()).isEmpty();
   }
 
-  /** Copies the erasures from the local file into ClickHouse, where the worker reads them. */
+  /** Copies missing erasures between the local file and ClickHouse, where the worker reads them. */
   public void synchronize() {
     store.synchronize(List.of());
   }
@@ -125,11 +122,12 @@ public final class ErasureService implements AutoCloseable {
   }
 
   /**
-   * Returns the terms, with {@link Term#isWord} set on each that was erased as an ordinary word
-   * before. The earlier erasure may have removed the payloads that showed the word's other meaning,
-   * so a new search might no longer recognise it as a word.
+   * Returns the terms, with {@link Term#isWord} set on each one that an earlier erasure treated as
+   * an ordinary word. A new search might not recognise the word, because that erasure may have
+   * removed the payloads that showed its other meaning.
    *
-   * @param everywhere the strings that the user wants to replace everywhere nevertheless
+   * @param everywhere strings whose terms are returned unchanged, because the user wants them
+   *     replaced everywhere
    */
   public List<Term> keepWords(List<Term> terms, List<String> everywhere) {
     Set<Erasure> erasures = store.synchronize(List.of());
@@ -210,14 +208,14 @@ public final class ErasureService implements AutoCloseable {
     return dirtyRows;
   }
 
-  /** Records terms permanently. Every later sweep replaces them, in any process. */
+  /** Records the terms as erased, permanently. Every later sweep replaces them, in any process. */
   public void add(List<Term> terms) {
     store.requireDirectory();
     ErasureKey key = store.key(store.synchronize(List.of()));
     store.synchronize(terms.stream().map(key::erasureOf).toList());
   }
 
-  /** Sweeps all rows. Use it after a new erasure, and after a restore. */
+  /** Replaces the erased strings in all rows. Use it after a new erasure, and after a restore. */
   public Map<String, Long> sweep(Consumer<String> progress) {
     return run(/* allRows= */ true, progress);
   }
@@ -228,9 +226,9 @@ public final class ErasureService implements AutoCloseable {
   }
 
   /**
-   * Sweeps the selected events, even if they were swept before. Call it before their payloads are
-   * deleted, because only the payload shows that texts in a user's table belong to an erased
-   * person.
+   * Replaces the erased strings in the selected events, even if they were swept before. Call it
+   * before their payloads are deleted. Without the payload, a sweep cannot tell that values in a
+   * user's table belong to an erased person.
    *
    * @param events an SQL condition on {@code normalized_events}
    */
@@ -283,7 +281,7 @@ public final class ErasureService implements AutoCloseable {
 
   /**
    * Warns of tables that this build does not define. They may belong to an application that is not
-   * installed, whose plugin would have found further names of the person in them.
+   * installed, and may contain other names of the person, which only that application can find.
    */
   private void warnOfUnknownTables(List<MergeTreeTable> tables) {
     List<String> known = Schema.pipeline().tables();
@@ -314,7 +312,7 @@ public final class ErasureService implements AutoCloseable {
   /**
    * Returns the tables to sweep, including the tables that users have created.
    *
-   * @param withStaging whether to include what a rebuild or a restore has staged
+   * @param withStaging whether to include the staging tables of rebuilds and restores
    */
   private List<MergeTreeTable> sweptTables(boolean withStaging) {
     return MergeTreeTable.all(writer).values().stream()
@@ -329,9 +327,9 @@ public final class ErasureService implements AutoCloseable {
   }
 
   /**
-   * Recomputes the hourly totals of erased people. After a recovery the job counts an hour in two
-   * rows: stored events under the placeholder, and new events under the id. The sweep gives both
-   * rows the same key, so a merge would keep only one of the two totals.
+   * Recomputes the hourly activity of erased people. After a recovery, the job may count one hour
+   * in two rows: old events under the placeholder, and new events under the real id. A sweep gives
+   * both rows the same key, so without this step a merge would drop one of the two counts.
    */
   private void recountHours() {
     writer.text(PersonHours.recount(HAS_ERASED_PERSON_ID), "TSV");

@@ -81,8 +81,8 @@ final class ErasureStore {
   }
 
   /**
-   * Returns the key with which these erasures were hashed, and fails if it is missing or different.
-   * If there are neither erasures nor a key yet, it generates a key.
+   * Returns the HMAC key with which these erasures were hashed, and fails if that key is not
+   * available. Before the first erasure, it generates a key in the configured directory.
    */
   ErasureKey key(Set<Erasure> erasures) {
     if (erasures.isEmpty() && secret().isEmpty() && directory.isPresent()) {

@@ -13,7 +13,10 @@ enum FieldRole {
   PERSON,
   /** The id of an account. In Jira Data Center the id can be the login. */
   ACCOUNT_ID,
-  /** A provider's id of an object. It is treated like other text, but numbers are never erased. */
+  /**
+   * A provider's id of an object. It is treated like {@link #TEXT}, except that digits-only matches
+   * are never erased.
+   */
   OBJECT_ID,
   /**
    * A name that never belongs to a person: a JSON key, an AI assistant, an organisation or a time
@@ -71,7 +74,10 @@ enum FieldRole {
     return TIME_ZONE_KEY.matcher(key).matches() ? RESERVED : TEXT;
   }
 
-  /** Returns the role of the keys of a JSON object. Only a few objects have names as keys. */
+  /**
+   * Returns the role of the keys of the JSON object at this path. Keys are {@link #RESERVED},
+   * except in the top-level {@code people}, {@code teams} and {@code services} objects.
+   */
   static FieldRole ofJsonKeys(List<String> path) {
     return switch (path.size() == 1 ? path.get(0) : "") {
       case "people" -> PERSON;

@@ -29,7 +29,9 @@ final class JsonStrings {
           .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
           .build();
 
-  /** Maps a string to its replacement. The role is computed lazily, as few strings need it. */
+  /**
+   * Maps a string to its replacement. The string's {@link FieldRole} is computed only on demand.
+   */
   interface Replacer extends BiFunction<String, Supplier<FieldRole>, String> {}
 
   private final Replacer replacer;
@@ -72,7 +74,9 @@ final class JsonStrings {
     }
   }
 
-  /** Returns whether an object describes a GitHub organisation, which has a login too. */
+  /**
+   * Returns whether a JSON object describes a GitHub organisation, whose login is not a person's.
+   */
   static boolean isOrganisation(String key, JsonNode object) {
     return key.equals("organization") || object.path("type").asText().equals("Organization");
   }
@@ -92,8 +96,8 @@ final class JsonStrings {
   }
 
   /**
-   * Returns the role of an object's key. When numbers are included, a key without letters, such as
-   * a phone number, counts as data rather than as the name of a field.
+   * Returns the role of a JSON key. If {@code withNumbers} is set, a key without letters, such as a
+   * phone number, is treated as text that can be erased.
    */
   private FieldRole roleOfKey(String key) {
     FieldRole role = FieldRole.ofJsonKeys(path);

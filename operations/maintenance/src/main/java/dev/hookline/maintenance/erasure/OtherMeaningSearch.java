@@ -78,7 +78,10 @@ final class OtherMeaningSearch {
         && !changes(personAsWords, payload);
   }
 
-  /** Returns whether the text has the login, although nothing in it identifies the person. */
+  /**
+   * Returns whether erasing the login everywhere would change a text that does not refer to the
+   * person.
+   */
   private boolean wouldChangeWrongly(String text) {
     return changes(everywhere, text) && !changes(personAsWords, text);
   }

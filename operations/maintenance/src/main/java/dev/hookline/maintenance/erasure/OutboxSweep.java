@@ -20,8 +20,8 @@ final class OutboxSweep {
   private static final int MAX_ATTEMPTS = 5;
 
   /**
-   * Selects a page of messages. A message counts as settled when it is a minute old, because until
-   * then an insert with a lower {@code seq} may still commit.
+   * Selects a page of messages, and whether each is over a minute old. A later sweep resumes only
+   * after such a message, because an insert with a lower {@code seq} may commit after a newer one.
    */
   private static final String PAGE =
       """
@@ -33,12 +33,15 @@ final class OutboxSweep {
       "SELECT seq, body FROM outbox WHERE rule = '' AND seq > ? ORDER BY seq LIMIT 4";
 
   /**
-   * The index of the delivery history among a message's texts. Numbers in the history come from
-   * Hookline itself, so they are never erased.
+   * The index of the {@code history} column in {@code StoredMessage.texts}. Numbers in that column
+   * come from Hookline itself, so they are never erased.
    */
   private static final int HISTORY = 4;
 
-  /** Updates a row only if it is unchanged, because a sender may add to its history at any time. */
+  /**
+   * Updates a message only if it is unchanged since it was read, because a delivery attempt may add
+   * to its {@code history} at any time.
+   */
   private static final String UPDATE =
       """
       UPDATE outbox SET subject = ?, text = ?, headers = ?, body = convert_to(?, 'UTF8'), history = ?::jsonb
@@ -56,8 +59,8 @@ final class OutboxSweep {
   }
 
   /**
-   * Returns the number of messages that {@link #run} would change, and collects the strings that
-   * would still contain the name.
+   * Returns the number of messages that {@link #run} would change, and collects the values that
+   * would still contain the person's name afterwards.
    */
   long preview(Scrubber scrubber, RemainingNameCollector remainders) {
     long dirtyMessages = 0;
@@ -94,7 +97,7 @@ final class OutboxSweep {
   }
 
   /**
-   * Sweeps the messages, and returns the number of changed messages.
+   * Replaces the erased strings in the messages, and returns the number of changed messages.
    *
    * @param erasuresHash identifies the scrubber's erasures
    * @param allRows whether to read messages again that were swept with the same erasures

@@ -26,17 +26,20 @@ import java.util.stream.Collectors;
  * mutation keeps each row's version and block number, fires no materialized view, and finishes even
  * if this process dies. {@link RowRewrite} handles what a mutation cannot change.
  *
- * <p>The new values are staged in a table under the hash of the old values. That way no statement
+ * <p>Each new value is staged in a table, keyed by the hash of the old value. That way no statement
  * contains an erased string, and a value that was changed concurrently is left alone.
  */
 final class PartitionMutation {
 
-  /** The command name with which the names of an erasure's staging tables start. */
+  /** The first word in the names of an erasure's staging tables. */
   static final String COMMAND = "erase";
 
   static final Duration MUTATION_TIMEOUT = Duration.ofHours(1);
 
-  /** The size at which staged values are applied, because the server holds them in memory. */
+  /**
+   * The total length at which the staged values are applied, because ClickHouse holds them in
+   * memory.
+   */
   private static final long MAX_STAGED_CHARS = 256L << 20;
 
   private final ClickHouseClient writer;
@@ -59,9 +62,8 @@ final class PartitionMutation {
   }
 
   /**
-   * Drops the staging tables that are older than the mutation timeout, unless an unfinished
-   * mutation or a committed rewrite needs them. Their sweep was probably killed, but it may also
-   * just be paused, or the clock may have jumped.
+   * Drops the staging tables that killed sweeps have left behind: those older than the mutation
+   * timeout. It keeps tables that an unfinished mutation or a committed {@link RowRewrite} needs.
    */
   static void dropAbandoned(ClickHouseClient writer) {
     Sql abandoned =
@@ -109,7 +111,7 @@ final class PartitionMutation {
     }
   }
 
-  /** Replaces all staged values, and returns when ClickHouse has done so. */
+  /** Writes the staged values to the partition, and returns when ClickHouse has finished. */
   void apply() {
     if (changedColumns.isEmpty()) {
       return;

@@ -25,7 +25,7 @@ final class PartitionSweep {
   private static final int MAX_PAGE_ROWS = 20_000;
 
   /**
-   * An SQL aggregate for the size of a page, in which each 10 kB of payload counts as one more row.
+   * The SQL for the size of a page in rows, where every 10 kB of payload counts as an extra row.
    * That limits a page to about 200 MB.
    */
   private static final String ROWS_WITH_PAYLOADS =
@@ -58,8 +58,8 @@ final class PartitionSweep {
   }
 
   /**
-   * Returns the number of rows that {@link #run} would change, and collects the strings that would
-   * still contain the name.
+   * Returns the number of rows that {@link #run} would change, and collects the values that would
+   * still contain the person's name afterwards.
    *
    * @param removedPayloads gets each payload that would be removed
    */
@@ -80,7 +80,10 @@ final class PartitionSweep {
     return dirtyRows;
   }
 
-  /** Searches the numeric columns for the person's numbers, which {@link #run} leaves there. */
+  /**
+   * Reports the person's numbers, such as a phone number, that occur in numeric columns. {@link
+   * #run} does not change those columns.
+   */
   void previewNumbers(RemainingNameCollector remainders) {
     pages().forEach(page -> search(SweptRows.numberColumns(rows.table()), page, remainders));
   }
@@ -128,9 +131,9 @@ final class PartitionSweep {
   }
 
   /**
-   * Replaces the erased strings, and returns the number of changed rows. It reads changed pages
-   * again until they are clean, because another sweep may have replaced a value between the read
-   * and the mutation.
+   * Replaces the erased strings, and returns the number of changed rows. It checks each changed
+   * page again, because another sweep may have changed a value between the read and the mutation.
+   * It fails if a page is not clean after five rounds.
    *
    * @param beforeRemoval runs before payloads are removed, and gets an SQL condition for their rows
    */

@@ -11,8 +11,8 @@ import java.util.regex.Pattern;
 final class PayloadSearch {
 
   /**
-   * Matches the strings that are simple enough for ClickHouse to search for. Other strings may be
-   * escaped in a payload, so all payloads are read for them.
+   * Matches the strings that appear unescaped in a JSON payload, so that ClickHouse can search for
+   * them. To find any other string, all payloads must be read.
    */
   private static final Pattern PLAIN = Pattern.compile("[\\w .@+-]+");
 
@@ -31,7 +31,7 @@ final class PayloadSearch {
     this.progress = progress;
   }
 
-  /** Passes each payload that may contain one of the normalized strings. */
+  /** Calls the reader with each payload that may contain one of the normalized strings. */
   void read(List<String> strings, Consumer<String> reader) {
     boolean readAll = !strings.stream().allMatch(PLAIN.asMatchPredicate());
     List<String> needles = new ArrayList<>(strings);

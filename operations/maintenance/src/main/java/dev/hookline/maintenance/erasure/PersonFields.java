@@ -29,7 +29,12 @@ record PersonFields(List<String> logins, List<String> names, List<String> addres
     return OPAQUE_JIRA_ID.matcher(id).matches();
   }
 
-  /** Finds each person within a payload, and passes their fields to the reader. */
+  /**
+   * Searches a JSON tree for accounts, commit authors and git trailers, and calls the reader for
+   * each. The reader also gets empty fields for objects that describe no person.
+   *
+   * @param name the key under which {@code node} appears in its parent; empty for the root
+   */
   static void findAll(JsonNode node, String name, Consumer<PersonFields> reader) {
     if (node.isTextual()) {
       TRAILER
@@ -69,8 +74,9 @@ record PersonFields(List<String> logins, List<String> names, List<String> addres
   }
 
   /**
-   * Returns whether these fields belong to the person with the known strings. A matching login or
-   * address is enough. A matching full name is enough only if the fields have no login.
+   * Returns whether these fields belong to the person whose logins, names and addresses are {@code
+   * known}. A matching login or address is enough. A matching full name is enough only if these
+   * fields contain no login.
    */
   boolean belongTo(Set<String> known) {
     return containsAny(known, logins)

@@ -39,7 +39,7 @@ public final class PersonSearch {
    * What the search found.
    *
    * @param terms the strings to erase, the given strings first
-   * @param accounts the accounts that lose their login, such as {@code github:583231 in acme}
+   * @param accounts the accounts whose login will be erased, such as {@code github:583231 in acme}
    */
   public record Result(List<Term> terms, List<String> accounts) {}
 
@@ -88,7 +88,10 @@ public final class PersonSearch {
   private final Set<String> given = new HashSet<>();
   private final Set<String> searched = new HashSet<>();
 
-  /** The authors and accounts in payloads that match a given string, even if of other people. */
+  /**
+   * The authors and accounts in payloads whose login or name the user gave. They may include other
+   * people with the same name.
+   */
   private final Set<PersonFields> withGivenString = new LinkedHashSet<>();
 
   private PersonSearch(ClickHouseClient clickHouse, Consumer<String> progress) {

@@ -18,20 +18,21 @@ import java.util.UUID;
  * entry before each change, because if it is killed, the next sweep may find nothing left to change
  * and would skip the refresh.
  *
- * <p>A sweep removes only its own entries and those that it found at its start, whose changes it
- * has completed. So it never removes the entry for a later change of a concurrent sweep.
+ * <p>After the refresh, a sweep removes its own entries and those that existed when it started.
+ * Entries that a concurrent sweep added later stay.
  */
 final class RefreshJournal {
 
   /**
-   * The id prefix of an entry that requests a refresh; a random id and the changed table follow.
-   * The entry's {@code block} column is 0, or the cutoff time of a refresh that is still running.
+   * The id prefix of an entry that requests a refresh: {@code refresh/due/UUID/TABLE}. An entry
+   * that tracks a running refresh has no table, and stores that refresh's cutoff time in {@code
+   * block}.
    */
   private static final String DUE = "refresh/due/";
 
   /**
-   * The id prefix of an entry which records that the computed tables were refreshed for a set of
-   * erasures; the hash of that set follows.
+   * The id prefix of an entry that records a finished refresh: {@code refresh/done/HASH}, where the
+   * hash identifies the set of erasures.
    */
   private static final String DONE = "refresh/done/";
 
@@ -56,7 +57,10 @@ final class RefreshJournal {
     this.erasuresHash = erasuresHash;
   }
 
-  /** Takes over the entries of other sweeps. Call it before a sweep of all tables reads a row. */
+  /**
+   * Loads the pending refresh requests of other sweeps, so that this sweep fulfils them too. Call
+   * it before a sweep of all tables reads its first row.
+   */
   void load() {
     entries.addAll(read(DUE));
   }
@@ -81,8 +85,8 @@ final class RefreshJournal {
   }
 
   /**
-   * Refreshes the computed tables if an entry requests it. If a refresh is slow, a new entry makes
-   * later sweeps check that it finishes.
+   * Refreshes the computed tables if a journal entry requests it. If the refresh does not finish in
+   * time, it adds an entry, so that later sweeps check on it.
    */
   void refreshIfDue() {
     if (entries.stream().anyMatch(entry -> entry.cutoff() == 0)) {

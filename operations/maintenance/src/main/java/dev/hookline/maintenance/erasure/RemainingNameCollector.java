@@ -19,7 +19,7 @@ public final class RemainingNameCollector {
 
   private static final int MAX_EXAMPLES = 100;
 
-  /** A limit that keeps one frequent word, such as main, from displacing all other examples. */
+  /** Keeps one frequent word, such as {@code main}, from displacing all other examples. */
   private static final int MAX_EXAMPLES_PER_WORD = 10;
 
   /**
@@ -31,7 +31,7 @@ public final class RemainingNameCollector {
   private static final int MIN_SUBSTRING_DIGITS = 7;
   private static final int MAX_CONTEXT_CHARS = 40;
 
-  /** Matches a hash or a UUID, in which a name such as ada or de occurs by chance. */
+  /** Matches a hash or a UUID, in which a name such as {@code ada} can occur by chance. */
   private static final Pattern HEX_ID =
       Pattern.compile("\\p{XDigit}{32,}+|\\p{XDigit}{8}(-\\p{XDigit}{4}){4}\\p{XDigit}{8}");
 
@@ -79,7 +79,8 @@ public final class RemainingNameCollector {
   }
 
   /**
-   * Searches a value as it will be stored after the erasure.
+   * Collects examples of the person's name from a value in which erased strings were already
+   * replaced.
    *
    * @param place where the value is stored; it is shown next to a matching number, which has no
    *     surrounding text
@@ -163,8 +164,8 @@ public final class RemainingNameCollector {
   }
 
   /**
-   * Returns the name with its adjacent characters, by which the examples are grouped. That keeps
-   * {@code ann_wip} apart from {@code ann.yaml}.
+   * Returns the matched name with its adjacent characters. Examples are grouped by this text, so
+   * {@code ann_wip} and {@code ann.yaml} fall into different groups.
    */
   private static String wordAround(String text, int start, int end) {
     int from = start > 0 && text.charAt(start - 1) != ' ' ? start - 1 : start;

@@ -23,8 +23,8 @@ import java.util.stream.Collectors;
  *       sweep can repeat this step. A moved part fires no materialized view.
  * </ol>
  *
- * <p>Before a rewrite reads a row, it aborts all other drafts of the table and completes all
- * journals. So neither a rerun after a kill nor a concurrent sweep copies a row twice.
+ * <p>Before a rewrite reads a row, it aborts the table's other uncommitted rewrites and completes
+ * the committed ones. So neither a rerun after a kill nor a concurrent sweep copies a row twice.
  */
 final class RowRewrite {
 
@@ -58,8 +58,9 @@ final class RowRewrite {
   }
 
   /**
-   * Drops staging tables, except those of a committed rewrite of a table that still exists. The
-   * drafts go first, so that a sweep that is still active cannot commit once its copies are gone.
+   * Drops the given staging tables, except those that a committed rewrite of an existing table
+   * still needs. It drops each rewrite's {@code draft} table first. That aborts an uncommitted
+   * rewrite, so a sweep that is still running cannot commit after its changed rows were dropped.
    */
   static void dropUnlessCommitted(ClickHouseClient writer, List<String> stagingTables) {
     for (String name : stagingTables) {
@@ -75,7 +76,8 @@ final class RowRewrite {
   }
 
   /**
-   * Rewrites rows. If a concurrent sweep aborts this rewrite, it returns without a change.
+   * Replaces the selected rows by changed copies. If a concurrent sweep aborts this rewrite, the
+   * method returns without a change.
    *
    * @param condition SQL that selects the rows to change
    * @param newValues an SQL expression for each changed column, by the column's name
@@ -160,8 +162,8 @@ final class RowRewrite {
   }
 
   /**
-   * Moves the changed copies into the table. It waits for all replicas, because no replica may
-   * delete an old row before it has the copy.
+   * Moves the changed rows from the {@code copies} staging table into the live table. It waits for
+   * all replicas, because no replica may delete an old row before it has the new one.
    */
   private void publishCopies(String copies) {
     String statement =
@@ -175,8 +177,8 @@ final class RowRewrite {
   }
 
   /**
-   * Deletes the rows that the journal lists. It repeats until none is left, because a merge can
-   * change a row before its deletion.
+   * Deletes the old rows, which the {@code journal} staging table lists, from the live table. It
+   * repeats until none is left, because a merge can change a row before its deletion.
    */
   private void deleteOldRows(String journal, String label) {
     List<Column> identity =

@@ -19,8 +19,8 @@ import java.util.regex.Pattern;
  * so it hashes each sequence of whole words that has one of the lengths, and looks the hash up. Not
  * thread-safe.
  *
- * <p>Each string has its own placeholder, whatever its case and its escapes. So equal values stay
- * equal and different values stay different, and no join or metric changes.
+ * <p>Each erased string has its own placeholder, regardless of case and escaping. Equal values
+ * therefore stay equal and different values stay different, so joins and counts still work.
  */
 final class Scrubber {
 
@@ -28,8 +28,8 @@ final class Scrubber {
   private static final int MAX_CONTEXT_CHARS = 100;
 
   /**
-   * Matches the text before a login in a mention or a profile URL. If a slash follows the name, it
-   * is a package or a team instead.
+   * Matches the text before a login in a mention or a profile URL: {@code @} or {@code
+   * ://github.com/}.
    */
   private static final Pattern BEFORE_MENTION =
       Pattern.compile("((?<![\\w./-])[@＠]|://(www\\.)?git(hub|lab)\\.[\\w.-]+/)\\z");
@@ -72,7 +72,10 @@ final class Scrubber {
     }
   }
 
-  /** Creates a scrubber for terms that are not recorded. Its placeholders must not be stored. */
+  /**
+   * Creates a scrubber for terms that were not erased yet. It hashes them with a publicly known
+   * key, so its placeholders must not be stored.
+   */
   static Scrubber forPreview(List<Term> terms) {
     ErasureKey key = new ErasureKey("no hash of a preview is kept");
     return new Scrubber(key, terms.stream().map(key::erasureOf).toList());
@@ -94,10 +97,11 @@ final class Scrubber {
   }
 
   /**
-   * Scrubs a payload, or a value from it. Numbers from a built-in provider are not replaced,
-   * because they are its ids and counts, which equal a person's number only by chance.
+   * Replaces the erased strings in a payload, or in a value from it. Numbers from a built-in
+   * provider are not replaced, because they are its ids and counts, which equal a person's number
+   * only by chance.
    *
-   * @param source empty if it is unknown
+   * @param source the event's source; empty if it is unknown
    */
   String scrubEvent(String source, String value, FieldRole role) {
     if (source.isEmpty() || CustomSources.isCustom(source)) {

@@ -21,8 +21,8 @@ import java.util.Map;
 final class SweepProgress {
 
   /**
-   * Selects the timestamp for new rows. The row with the latest time wins, so the timestamp must
-   * increase even after the clock was set back.
+   * Selects the {@code swept_at} time for new progress rows. It is later than all stored times even
+   * if the clock was set back, because the row with the latest time wins.
    */
   private static final Sql NEXT_TIME =
       Sql.of(
@@ -65,7 +65,7 @@ final class SweepProgress {
     return lastSwept <= partition.lastBlock() ? lastSwept + 1 : 0;
   }
 
-  /** Notes that a partition is swept up to its last block. {@link #save} writes the note. */
+  /** Marks a partition as swept up to its last block, in memory. {@link #save} stores the mark. */
   void markSwept(MergeTreeTable table, PartitionHead partition) {
     unsavedRows.add(
         JsonNodeFactory.instance

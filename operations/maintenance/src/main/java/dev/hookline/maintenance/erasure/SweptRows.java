@@ -10,8 +10,8 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * The rows that one sweep reads: the inserts into one partition from a block number on, including
- * the rows that FINAL hides.
+ * The rows that one sweep reads: the rows of one partition with a block number of at least {@code
+ * firstBlock}, including those that {@code FINAL} hides.
  *
  * @param firstBlock 0 for all rows
  * @param filter a further SQL condition
@@ -61,7 +61,10 @@ record SweptRows(MergeTreeTable table, String partition, long firstBlock, Sql fi
         .toList();
   }
 
-  /** Returns the columns that can hold text but never change, such as ids, maps and tuples. */
+  /**
+   * Returns the columns that can hold text but that an erasure never changes, such as event ids,
+   * maps and tuples.
+   */
   static List<Column> unchangedColumns(MergeTreeTable table) {
     List<Column> textColumns = textColumns(table);
     return table.columns().stream()
@@ -82,7 +85,9 @@ record SweptRows(MergeTreeTable table, String partition, long firstBlock, Sql fi
     return column.type().startsWith("Array");
   }
 
-  /** Returns whether a column holds the payloads of events or rejects, which are removed whole. */
+  /**
+   * Returns whether a column holds raw payloads, which an erasure sets to NULL instead of editing.
+   */
   boolean isPayload(Column column) {
     return column.name().equals("payload")
         && column.type().equals("Nullable(String)")
@@ -106,8 +111,8 @@ record SweptRows(MergeTreeTable table, String partition, long firstBlock, Sql fi
   }
 
   /**
-   * Returns the {@link ErasureLabel} of a mutation that changes these rows and keeps their keys;
-   * empty if the sweep covers the whole partition, or the table has no block numbers.
+   * Returns the {@link ErasureLabel} for a mutation of these rows, which records their first block
+   * number. Empty if the sweep covers the whole partition, or the table has no block numbers.
    */
   String mutationLabel() {
     return firstBlock == 0 || !hasBlockNumbers() ? "" : ErasureLabel.of(firstBlock);

@@ -13,8 +13,9 @@ final class TableFailures {
   private final Map<String, String> messages = new LinkedHashMap<>();
 
   /**
-   * Runs a step unless its table has failed before, and returns whether it succeeded. Throws only
-   * if ClickHouse does not respond.
+   * Runs a step unless its table has failed before, and returns whether it succeeded. A {@link
+   * HooklineException} is recorded as the table's failure. It is rethrown instead if ClickHouse
+   * does not respond or the thread is interrupted.
    */
   boolean attempt(String table, Runnable step) {
     if (messages.containsKey(table)) {

@@ -17,13 +17,18 @@ public record Term(String text, boolean isWord, String origin) {
   /** The maximum length of an e-mail address (RFC 5321). */
   static final int MAX_LENGTH = 254;
 
-  /** The origin of a string that the user named. */
+  /**
+   * The {@link #origin} of a string that the user gave, as opposed to one that the search found.
+   */
   static final String GIVEN = "given";
 
   private static final Pattern EDGES =
       Pattern.compile("^[^\\p{L}\\p{Nd}\\p{M}]+|[^\\p{L}\\p{Nd}\\p{M}]+$");
 
-  /** Matches GitHub's deleted user, bots and committer, and GitLab's hidden addresses. */
+  /**
+   * Matches logins and addresses that belong to no person, such as {@code ghost} (GitHub's deleted
+   * user), bots, and {@code noreply@} addresses.
+   */
   private static final Pattern NOBODY =
       Pattern.compile("ghost|unknown|redacted|github|web-flow|.*\\[bot.*|(no-?reply|root)@.*");
 
@@ -43,7 +48,10 @@ public record Term(String text, boolean isWord, String origin) {
     return new String(chars);
   }
 
-  /** Returns whether a normalized text can name a person who is not erased yet. */
+  /**
+   * Returns whether a normalized text may be erased. Empty or overlong texts, placeholders, and
+   * names that belong to no person, such as bots, may not.
+   */
   static boolean isErasable(String text) {
     return !text.isEmpty()
         && text.length() <= MAX_LENGTH

@@ -30,7 +30,9 @@ record WordBoundaries(BitSet starts, BitSet ends) {
           UnicodeScript.MYANMAR,
           UnicodeScript.TIBETAN);
 
-  /** The characters that continue a word between two letters, so "ann-marie" is not "ann". */
+  /**
+   * The characters that join letters into one word, so that "ann" does not match in "ann-marie".
+   */
   private static final String JOINERS = "-_.";
 
   /**
@@ -40,7 +42,10 @@ record WordBoundaries(BitSet starts, BitSet ends) {
    */
   static final String WEB_EDIT = "(-(main|master|develop))?-patch-\\d";
 
-  /** Matches what providers append to a login: the branch of a web edit, a site, an avatar. */
+  /**
+   * Matches suffixes that providers append to a login, such as {@code -patch-1}, {@code .github.io}
+   * and {@code .png}.
+   */
   private static final Pattern PROVIDER_SUFFIX =
       Pattern.compile(WEB_EDIT + "|\\.git(hub|lab)\\.io\\b|\\.(png|git|keys|gpg)\\b");
 
@@ -70,14 +75,19 @@ record WordBoundaries(BitSet starts, BitSet ends) {
         && PROVIDER_SUFFIX.matcher(text).region(index, text.length()).lookingAt();
   }
 
-  /** Returns whether the word continues after a letter (direction 1) or before it (-1). */
+  /**
+   * Returns whether the word at {@code index} continues to the right (direction 1) or left (-1).
+   */
   private static boolean continues(String text, int index, int direction) {
     return isSameWord(text, index, index + direction)
         || (isSameWord(text, index, index + 2 * direction)
             && JOINERS.indexOf(text.charAt(index + direction)) >= 0);
   }
 
-  /** Returns whether two nearby characters are letters of one script that has spaces. */
+  /**
+   * Returns whether both characters are letters of the same script, and that script separates its
+   * words by spaces.
+   */
   static boolean isSameWord(String text, int index, int neighbour) {
     if (!isLetter(text, index) || !isLetter(text, neighbour)) {
       return false;

@@ -22,11 +22,12 @@ import java.util.Optional;
  * tables.
  *
  * <ol>
- *   <li>It stages the objects of all events.
+ *   <li>It writes the objects of all events to staging tables.
  *   <li>For each table, it deletes the outdated rows and inserts all staged ones. An insert alone
  *       could not replace a row with a higher version, or remove a row.
- *   <li>It waits for the job, and inserts the objects of the events that arrived meanwhile. A merge
- *       may have dropped them in favour of an outdated row.
+ *   <li>It waits for the job, and inserts the objects of the events that arrived meanwhile. The job
+ *       has written these objects too, but a merge may have dropped them in favour of an outdated
+ *       row.
  * </ol>
  *
  * <p>It deletes only rows of events whose payload it has read. So after a kill at any point, the
@@ -51,7 +52,8 @@ public final class Rebuild {
   }
 
   /**
-   * Rebuilds all tables of the writer's database. It stops any rebuild that still runs.
+   * Rebuilds all object tables. A rebuild that is already running fails, because its staging tables
+   * are dropped.
    *
    * @param job waits for the Flink job, which must run the same version of the providers
    * @param progress receives each step before it starts

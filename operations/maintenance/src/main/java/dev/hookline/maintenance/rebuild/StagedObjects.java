@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The staging tables of one rebuild: one for each table of objects, and one that lists the scanned
+ * The staging tables of one rebuild: one for each object table, and one that lists the scanned
  * events. Not thread-safe.
  */
 final class StagedObjects {
@@ -92,12 +92,15 @@ final class StagedObjects {
     inserts.flush();
   }
 
-  /** Returns a filter for {@link StoredEventReader}: the events that were not scanned yet. */
+  /** Returns the SQL condition for the events of a page that this rebuild has not read yet. */
   String isNew(String page) {
     return IDENTITY + " NOT IN (SELECT %s FROM %s WHERE %s)".formatted(IDENTITY, events, page);
   }
 
-  /** Counts the rows that readers see and that {@link #deleteOutdated} would delete. */
+  /**
+   * Counts the rows that {@link #deleteOutdated} would delete, without those that {@code FINAL}
+   * hides.
+   */
   long countOutdated(ObjectTable table) {
     String count = "SELECT count() FROM %s FINAL WHERE %s";
     return writer.one(Sql.of(count.formatted(table.name(), isOutdated(table))), Long.class);
@@ -132,7 +135,7 @@ final class StagedObjects {
     run("INSERT INTO %s (%s, ingest_block) %s".formatted(table.name(), table.columns(), rows));
   }
 
-  /** Returns false if a later rebuild has dropped the tables. */
+  /** Returns whether the staging tables still exist. A later rebuild drops them when it starts. */
   boolean exists() {
     return staging.existing().size() == tables.size() + 1;
   }

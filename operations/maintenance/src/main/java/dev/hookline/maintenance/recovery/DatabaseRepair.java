@@ -19,7 +19,6 @@ public final class DatabaseRepair {
   private final ErasureService erasures;
   private final Consumer<String> progress;
 
-  /** Creates an instance, without contacting ClickHouse. */
   public DatabaseRepair(
       ClickHouseClient writer, ErasureService erasures, Consumer<String> progress) {
     this.writer = writer;
@@ -28,8 +27,8 @@ public final class DatabaseRepair {
   }
 
   /**
-   * Marks the recovery as unfinished, which the status reports as a problem until {@link #finish}.
-   * Call it before a backup is restored.
+   * Marks the recovery as unfinished, which {@code hookline status} reports as a problem until
+   * {@link #finish}. Call it before a backup is restored.
    */
   public void begin() {
     RecoveryState.UNFINISHED.store(writer);
@@ -80,7 +79,7 @@ public final class DatabaseRepair {
     return unfilled;
   }
 
-  /** Ends the recovery, after its audit. */
+  /** Marks the recovery as finished, after removing erased names from the report of its audit. */
   public void finish() {
     // The audit's stored report can name a person too.
     erasures.sweepNew(progress);

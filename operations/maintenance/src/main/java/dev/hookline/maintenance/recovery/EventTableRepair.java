@@ -21,7 +21,7 @@ final class EventTableRepair {
           SELECT _partition_id AS id, -toInt64(count()) AS rows FROM normalized_events FINAL GROUP BY id)
       GROUP BY id HAVING duplicates > 0""";
 
-  /** Refills {@code events_by_hour} with the same counts as views/fill_events_by_hour.sql. */
+  /** Refills {@code events_by_hour}. It must count like {@code views/fill_events_by_hour.sql}. */
   private static final String EVENTS_BY_HOUR =
       """
       INSERT INTO events_by_hour (org, source, event_type, hour, ingest_block, events, payload_size_avg)
@@ -84,7 +84,7 @@ final class EventTableRepair {
     }
   }
 
-  /** Computes both hourly tables from the events. */
+  /** Recomputes {@code events_by_hour} and {@code employee_metrics_hourly} from the events. */
   void recount() {
     refill("events_by_hour", EVENTS_BY_HOUR);
     refill("employee_metrics_hourly", PersonHours.recount("true"));

@@ -13,19 +13,22 @@ import java.util.Optional;
 
 /**
  * The time span in which the gateway may have accepted events that are now in neither ClickHouse
- * nor Kafka. It is computed only from the recorded log truncations and from the rows whose records
- * have left Kafka, so a repeated recovery finds the same span.
+ * nor Kafka. A repeated recovery finds the same span, because rows that the job rewrites from Kafka
+ * do not affect it.
  *
  * @param from the epoch if the start is unknown; never after {@code until}
  */
 public record MissingSpan(Instant from, Instant until) {
 
-  /** How far the times of receipt may be out of order within a partition. */
+  /**
+   * The margin on both sides of a span, because a partition is only roughly ordered by {@code
+   * received_at}.
+   */
   private static final Duration MARGIN = Duration.ofMinutes(1);
 
   /**
-   * Selects the last row of each partition whose record has left Kafka. A missing time of receipt
-   * is returned as the epoch.
+   * Selects, for each partition, the last stored row whose record Kafka no longer retains. An
+   * unknown {@code received_at} is returned as the epoch.
    */
   private static final String LAST_STORED =
       """
@@ -43,10 +46,11 @@ public record MissingSpan(Instant from, Instant until) {
       String topicId, int kafkaPartition, long lastOffset, Instant lastTime) {}
 
   /**
-   * Returns the span that covers all truncations, and all gaps between the last stored rows and the
-   * first records in Kafka. Empty if there are none.
+   * Returns one span that covers every period in which events may be missing; empty if there is no
+   * such period. Events may be missing where Kafka's log was truncated. They may also be missing
+   * where Kafka has deleted records that come after the last row in ClickHouse.
    *
-   * @param firstRecords the time of the first record of each partition that has one
+   * @param firstRecords by partition, the time of the oldest record in Kafka
    */
   static Optional<MissingSpan> find(
       ClickHouseClient clickHouse,
@@ -89,8 +93,8 @@ public record MissingSpan(Instant from, Instant until) {
   }
 
   /**
-   * Returns the gap between two times, widened by the margin. If the times are in the wrong order,
-   * a clock has jumped and either time may be wrong, so the start is reported as unknown.
+   * Returns the span between two times, widened by {@link #MARGIN}. If the times are in the wrong
+   * order, a clock has jumped, so the span starts at the epoch, which means unknown.
    */
   private static MissingSpan between(Instant before, Instant after, Instant now) {
     Instant from = max(Instant.EPOCH, before.minus(MARGIN));

@@ -39,8 +39,9 @@ import java.util.function.Consumer;
  *       from the events.
  *   <li>It starts the job without state. The job then takes its state from the stored events, reads
  *       Kafka from its first record, and writes only what is missing.
- *   <li>It rebuilds the objects, looks for events that are still missing, and runs a full audit.
- *   <li>It repeats all erasures, because a backup and Kafka may still have erased names.
+ *   <li>It rebuilds the objects, fills the users' tables, and repeats all erasures, because a
+ *       backup and Kafka may still contain erased names.
+ *   <li>It looks for events that are still missing, and runs a full audit.
  * </ol>
  *
  * <p>After a failure or a kill at any step, run it again. The schema and the topics must exist:
@@ -64,7 +65,7 @@ public final class Recovery {
   private final ProgressListener progress;
 
   /**
-   * Prepares a recovery, without contacting any server.
+   * Prepares a recovery, which {@link #run} performs.
    *
    * @param erasures is not closed by the recovery
    * @param timeout how long the job may take to start and to read Kafka. The final audit gets the
@@ -86,7 +87,7 @@ public final class Recovery {
     this.progress = progress;
   }
 
-  /** Runs all steps, without accepting any lost events as permanently lost. */
+  /** Runs all steps. Events that cannot be recovered are still reported as lost afterwards. */
   public RecoveryResult run(
       Runnable restore, Consumer<String> milestones, Consumer<AuditReport> beforeCheck)
       throws InterruptedException {
@@ -97,9 +98,10 @@ public final class Recovery {
    * Runs all steps.
    *
    * @param restore runs while the job is stopped; it restores a backup, or does nothing
-   * @param acceptsLoss whether to accept the loss of what neither the backup nor Kafka has
-   * @param milestones receives a sentence when events flow again, for each warning, and when only
-   *     the audit remains
+   * @param acceptsLoss whether to stop reporting data as lost if neither the backup nor Kafka has
+   *     it
+   * @param milestones receives warnings and important steps for the user, such as that the job has
+   *     caught up
    * @param beforeCheck see {@link Audit#run(Consumer)}
    * @throws HooklineException if a step fails or times out; the job may then be stopped
    */

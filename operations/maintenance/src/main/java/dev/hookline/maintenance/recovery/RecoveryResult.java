@@ -13,8 +13,9 @@ import java.util.Optional;
  * @param truncations the truncations of Kafka's log that this or a recent recovery has found
  * @param missing the span in which accepted events may be missing; empty if no gap was found
  * @param unfilledTables a message for each typed table that still lacks rows
- * @param accepted the losses that this recovery has accepted
- * @param losses the losses that remain
+ * @param accepted the data losses that this recovery marked as accepted, so that they are no longer
+ *     reported
+ * @param losses the data losses that are still reported
  * @param audit the full audit at the end
  */
 public record RecoveryResult(

@@ -15,9 +15,9 @@ import java.util.Map;
 
 /**
  * Records where Kafka has lost the end of a partition's log, and marks the rows of the lost
- * records, because Kafka reuses their offsets. The marked rows get a different topic id, which
- * contains {@code @}, so audits, decisions about rejects and replays treat them as rows of an
- * earlier topic. The job must be stopped. Idempotent.
+ * records, because Kafka will reuse their offsets. A marked row gets an {@code @} suffix on its
+ * {@code topic_id}, so that it is not mistaken for the row of a new record at the same offset. The
+ * job must be stopped. Idempotent.
  */
 final class TruncationRepair {
 
@@ -28,9 +28,9 @@ final class TruncationRepair {
   private static final int MAX_ROWS = 5_000;
 
   /**
-   * The largest gap in offsets between the rows of lost records. The job reads every offset, and
-   * only duplicates get no row, so a row further beyond the log's end and all other rows was not
-   * written by the job. Such a row is not marked, and the audit still reports it as invented.
+   * How far a row's offset may lie beyond the log's end, or beyond the previous lost row, and still
+   * be attributed to a truncation. The job leaves only small gaps, where it drops duplicates. A row
+   * further out is not marked, so the audit still reports it as {@code invented}.
    */
   private static final int MAX_GAP = 100;
 
@@ -44,9 +44,9 @@ final class TruncationRepair {
       "SELECT DISTINCT kafka_offset - kafka_offset % {size:Int64} AS page FROM (${stored}) ORDER BY page";
 
   /**
-   * Records a truncation, with the time of the row before the first lost offset. That time is
-   * capped at the first lost row's, because the row before may have been written after the
-   * truncation, if the record lost at its offset was a duplicate.
+   * Inserts a truncation into {@code log_truncations}. The loss is assumed to begin at the {@code
+   * received_at} of the last row before the lost offsets, or of the first lost row if that is
+   * earlier. It can be earlier if the preceding row was written after the truncation.
    */
   private static final String RECORD =
       """
@@ -63,8 +63,8 @@ final class TruncationRepair {
       GROUP BY topic_id, kafka_partition, missing_from ORDER BY until, partition""";
 
   /**
-   * The SQL for a lost reject's new topic id. Each reject gets its own suffix, because the same
-   * offset can be lost several times.
+   * The SQL for the new {@code topic_id} of a reject whose record Kafka has lost. Each reject gets
+   * its own suffix, because the same offset can be lost several times.
    */
   private static final String NEW_TOPIC_ID =
       "concat(topic_id, '@', lower(left(%s, 8)))".formatted(TruncatedRowFinder.HASH_SQL);
@@ -172,8 +172,8 @@ final class TruncationRepair {
   }
 
   /**
-   * Gives the matching rejects and their decisions a new topic id. The rows are copied and then
-   * deleted, because a mutation cannot change a key column.
+   * Gives the matching rows of {@code rejected_events} and {@code reject_decisions} a new {@code
+   * topic_id}. The rows are copied and then deleted, because a mutation cannot change a key column.
    */
   private void moveRejects(String isLost) {
     String rejects =

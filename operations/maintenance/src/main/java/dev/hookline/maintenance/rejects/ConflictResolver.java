@@ -14,8 +14,9 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * Computes a new identity for a custom source's event that was rejected as a conflict. That helps
- * after the user has corrected an {@code id} in the source's description that was not unique.
+ * Computes a new identity for a custom source's event that was rejected as a conflict. If the
+ * {@code id} in the source's YAML was not unique and the user has corrected it, the event can be
+ * replayed under the new identity.
  */
 final class ConflictResolver {
 
@@ -28,7 +29,7 @@ final class ConflictResolver {
     this.organisations = organisations;
   }
 
-  /** Returns the conflict's record under the identity that the current description gives it. */
+  /** Returns the rejected record with the identity that the source's current YAML gives it. */
   WebhookRecord resolve(WebhookRecord conflict) throws NotReplayableException {
     EventIdentity old = conflict.identity();
     if (!(loaded.computeIfAbsent(old.org(), organisations).provider(old.source()).orElse(null)

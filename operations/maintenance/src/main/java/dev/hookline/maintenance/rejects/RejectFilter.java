@@ -26,8 +26,8 @@ public record RejectFilter(
   public static final int MAX_LIMIT = 10_000;
 
   /**
-   * The table and clauses that select the rejects. They are ordered as in Kafka's log, because that
-   * order decides which of two duplicates is counted.
+   * The {@code FROM} target and the clauses that select the rejects. They are sorted by offset,
+   * because a replay in that order keeps the first of two duplicates, as the job would.
    */
   private static final String SELECTED =
       """
@@ -44,9 +44,9 @@ public record RejectFilter(
       Stream.of(RejectReason.values()).map(RejectReason::wireName).toList();
 
   /**
-   * Validates the values.
+   * Validates the ids, the reason, the organisation and the limit.
    *
-   * @throws HooklineException naming the option
+   * @throws HooklineException if a value is invalid; the message names its command-line option
    */
   public RejectFilter {
     for (String id : ids) {
@@ -62,7 +62,6 @@ public record RejectFilter(
         limit >= min && limit <= MAX_LIMIT, "--limit must be " + min + " to " + MAX_LIMIT, limit);
   }
 
-  /** Selects one reject. */
   public static RejectFilter of(String id) {
     return new RejectFilter(List.of(id), Optional.empty(), Optional.empty(), 1);
   }

@@ -30,7 +30,6 @@ public record RejectRow(
     String topicId,
     boolean payloadExpired) {
 
-  /** Returns when the gateway received the event. */
   public Instant receivedAt() {
     return Instant.ofEpochMilli(receivedAtMillis);
   }
@@ -48,7 +47,6 @@ public record RejectRow(
     return org + ":" + source + ":" + eventId;
   }
 
-  /** Returns whether the event was rejected for this reason. */
   public boolean has(RejectReason candidate) {
     return reason.equals(candidate.wireName());
   }

@@ -25,8 +25,8 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * Reads rejected events, and records whether an operator has replayed or dropped them. Every method
- * can throw {@link HooklineException}.
+ * Reads rejected events, and records whether an operator has replayed or dropped them. Failures are
+ * thrown as {@link HooklineException}.
  */
 public final class RejectTable {
 
@@ -48,7 +48,7 @@ public final class RejectTable {
       SELECT concat(org, ':', source, ':', event_id) AS identity, content_hash FROM v_events
       WHERE event_id IN {event_ids:Array(String)}""";
 
-  /** The number of ids, each of up to 255 escaped characters, that fit into one query parameter. */
+  /** The number of event ids that fit into one query parameter, at up to 255 characters each. */
   private static final int MAX_IDS = 250;
 
   private static final String COUNTED_PAYLOAD =
@@ -68,9 +68,9 @@ public final class RejectTable {
   private final Consumer<String> warnings;
 
   /**
-   * Creates an instance.
+   * Creates a view of the rejects in the client's database.
    *
-   * @param clickHouse the auditor's client can read, and the writer's can also write
+   * @param clickHouse needs write access only to drop or replay rejects
    */
   public RejectTable(ClickHouseClient clickHouse, Consumer<String> warnings) {
     this.clickHouse = clickHouse;
@@ -78,8 +78,8 @@ public final class RejectTable {
   }
 
   /**
-   * Returns the selected rejects, and warns if the limit leaves rejects out. Fails if an id of the
-   * filter matches no reject.
+   * Returns the selected rejects, and warns if there are more than the filter's limit. Fails if an
+   * id in the filter matches no reject.
    */
   public List<RejectRow> find(RejectFilter filter) {
     List<RejectRow> rows = select(filter);
@@ -92,7 +92,7 @@ public final class RejectTable {
     return rows;
   }
 
-  /** Like {@link #find}, but an id need not match. */
+  /** Like {@link #find}, but ignores ids that match no reject. */
   List<RejectRow> select(RejectFilter filter) {
     List<RejectRow> rows = new ArrayList<>();
     AtomicLong total = new AtomicLong();
@@ -141,7 +141,8 @@ public final class RejectTable {
   }
 
   /**
-   * Returns the body from the table, or else from Kafka; empty if it is expired, erased or gone.
+   * Returns the reject's body from ClickHouse, or from Kafka if ClickHouse has none. Empty if
+   * retention has deleted it, if it contains an erased string, or if neither has it.
    */
   public Optional<String> body(RejectRow reject, KafkaConfig kafka, ErasureFilter erasures) {
     if (reject.payloadExpired()) {
@@ -172,7 +173,10 @@ public final class RejectTable {
     return clickHouse.strings(sql).stream().findFirst();
   }
 
-  /** Drops the selected rejects that were not replayed, and returns them. */
+  /**
+   * Marks the selected rejects as dropped, except those already replayed, and returns the marked
+   * ones.
+   */
   public List<RejectRow> drop(RejectFilter filter) {
     List<RejectRow> rejects =
         find(filter).stream().filter(reject -> !reject.state().equals(REPLAYED)).toList();

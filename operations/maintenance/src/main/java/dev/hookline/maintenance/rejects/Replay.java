@@ -36,7 +36,7 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
  * duplicates, which the job drops.
  *
  * <p>Whether the job accepts an event depends on the job's version and its tables' columns. So
- * while the job runs, a reject is marked only after its event has been stored.
+ * while the job runs, a reject is marked only after its event has a row in ClickHouse.
  */
 public final class Replay implements AutoCloseable {
 
@@ -64,8 +64,8 @@ public final class Replay implements AutoCloseable {
   private final KafkaProducer<byte[], byte[]> producer;
 
   /**
-   * The sent rejects that the job has not processed yet, by the partition/offset of their new
-   * record.
+   * The replayed rejects that the job has not processed yet. The key is {@code partition/offset} of
+   * the new Kafka record.
    */
   private final Map<String, Sent> pending = new LinkedHashMap<>();
 
@@ -73,7 +73,7 @@ public final class Replay implements AutoCloseable {
   private final List<RejectRow> done = new ArrayList<>();
 
   /**
-   * Opens the Kafka clients. The table must use a ClickHouse client that may write.
+   * Opens the Kafka clients. The {@link RejectTable} must use a ClickHouse client that may write.
    *
    * @param organisations loads an organisation's settings; called only for a custom source's
    *     conflict
@@ -138,7 +138,10 @@ public final class Replay implements AutoCloseable {
     done.clear();
   }
 
-  /** Reports what the job has stored or rejected. Returns whether nothing is pending any more. */
+  /**
+   * Reports each pending reject that the job has since stored or rejected again. Returns true if
+   * none is left pending.
+   */
   private boolean pollJob(Consumer<Result> results) {
     Map<String, String> counted =
         table.countedHashes(pending.values().stream().map(Sent::identity).toList());
@@ -223,8 +226,8 @@ public final class Replay implements AutoCloseable {
   }
 
   /**
-   * Sends the record unless its new identity is already stored, which happens if the sender or a
-   * killed replay has sent the event.
+   * Sends a record under its new identity, unless an event with that identity is already stored.
+   * The sender or an earlier, killed replay may have sent it.
    */
   private void sendUnlessCounted(RejectRow reject, WebhookRecord record, Consumer<Result> results)
       throws ReplayRecordFactory.NotReplayableException, InterruptedException {

@@ -25,13 +25,16 @@ import java.util.Set;
 /** Builds the Kafka record with which a reject is replayed, and checks that the job can read it. */
 final class ReplayRecordFactory {
 
-  /** Checks whether a record is readable. Its allowed lateness is irrelevant for that. */
+  /**
+   * The job's normalizer, used only to test whether a record is readable. The lateness is
+   * arbitrary.
+   */
   private static final Normalizer NORMALIZER =
       new WebhookNormalizer(new Lateness(Duration.ofDays(1)));
 
   /**
-   * The reject reasons for which a record can be rebuilt from its row. With any other reason, the
-   * row's columns may not match the record.
+   * The reject reasons for which the Kafka record can be rebuilt from the row in {@code
+   * rejected_events}. With any other reason, the row may differ from the original record.
    */
   private static final Set<RejectReason> RESTORABLE =
       Set.of(
@@ -102,9 +105,9 @@ final class ReplayRecordFactory {
   /**
    * Checks that the job can read the record, and returns the record to send.
    *
-   * <p>The job keeps an hourly window's state only for Kafka's retention time. So if an older event
-   * counts towards a person's hourly activity, its time of receipt is set to now, as for a
-   * redelivery, and the view adds it as a late event.
+   * <p>The job keeps an hourly window's state only for Kafka's retention time. An older event that
+   * counts towards a person's hourly activity therefore gets the current time as its {@code
+   * receivedAt}, like a redelivery. It is then counted as a late event.
    */
   private static WebhookRecord validate(WebhookRecord record, boolean isExpired, Instant now)
       throws NotReplayableException {

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * A table of the MergeTree family, as the server describes it. A user may have created it.
+ * The metadata of a MergeTree table, from {@code system.tables} and {@code system.columns}.
  *
  * @param engine the engine with its arguments, clauses and settings
  * @param columns the columns that an INSERT may name
@@ -24,7 +24,7 @@ public record MergeTreeTable(
     boolean feedsViews) {
 
   /**
-   * A column.
+   * A column that an {@code INSERT} may name.
    *
    * @param isKey whether the sorting key or the partition key uses the column
    */
@@ -82,12 +82,11 @@ public record MergeTreeTable(
     return columns.stream().anyMatch(column -> column.name().equals(columnName));
   }
 
-  /** Returns whether the engine is one of the Replicated family. */
   public boolean isReplicated() {
     return engine.startsWith("Replicated");
   }
 
-  /** Returns whether a merge keeps one row for each sorting key, and drops the other rows. */
+  /** Returns whether the engine is {@code ReplacingMergeTree} or its replicated variant. */
   public boolean replacesDuplicates() {
     return engine.matches("(?s)(Replicated)?ReplacingMergeTree.*");
   }

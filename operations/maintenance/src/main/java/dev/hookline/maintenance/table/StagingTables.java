@@ -63,7 +63,7 @@ public final class StagingTables {
             "DROP TABLE IF EXISTS %s SYNC SETTINGS max_table_size_to_drop = 0".formatted(table)));
   }
 
-  /** Returns the name of one table of this run. */
+  /** Returns the full name of one of this run's tables: the run's prefix followed by the suffix. */
   public String name(String suffix) {
     return prefix + suffix;
   }

@@ -54,7 +54,7 @@ public final class ApiClient {
   /**
    * Creates a client with a timeout of one minute.
    *
-   * @param headers computes a request's headers from the provider's time
+   * @param headers computes a request's headers, given the current time from {@link #now}
    */
   public ApiClient(
       URI base,
@@ -79,14 +79,14 @@ public final class ApiClient {
   }
 
   /**
-   * Returns the provider's time, by the Date header of its last response. The local clock may
-   * differ by minutes.
+   * Returns the current time on the provider's clock, estimated from the {@code Date} header of its
+   * last response. The local clock may differ by minutes.
    */
   public Instant now() {
     return providerTime.plusNanos(sleeper.nanoTime() - providerTimeNanos);
   }
 
-  /** Sends a GET, and retries until the body is as expected. */
+  /** Sends a GET. An unexpected body counts as a transient failure, and is retried a few times. */
   public ApiResponse get(String path, Predicate<JsonNode> isExpected) {
     return send("GET", path, failures -> "", (body, failures) -> isExpected.test(body));
   }
@@ -99,7 +99,7 @@ public final class ApiClient {
   /**
    * Streams the items of a paginated list. Each page is requested when the stream needs it.
    *
-   * @param pointer where each page has its items
+   * @param pointer the JSON pointer to the array of items in each page
    * @param next returns the path of the page that follows a response; empty after the last page
    */
   public Stream<JsonNode> list(
@@ -120,7 +120,9 @@ public final class ApiClient {
   }
 
   /**
-   * Sends a request, and retries until it gets an expected response.
+   * Sends a request, and returns the first 2xx response with an expected body. It follows redirects
+   * and waits out rate limits. It throws on a permanent error, and after {@link #MAX_FAILURES}
+   * failures or {@link #MAX_REQUESTS} requests.
    *
    * @param body computes the body from the number of failed attempts, so that a retry can request
    *     less

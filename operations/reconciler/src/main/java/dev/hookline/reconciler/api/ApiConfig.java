@@ -29,7 +29,6 @@ public record ApiConfig(Optional<String> org, GitHub github, GitLab gitlab, Jira
       Optional<Secret> token,
       Optional<String> appId,
       Optional<Secret> appKey) {
-    /** Validates that an App has its id and its key. */
     public GitHub {
       if (appId.isPresent() != appKey.isPresent()) {
         throw new SettingException(
@@ -49,7 +48,6 @@ public record ApiConfig(Optional<String> org, GitHub github, GitLab gitlab, Jira
    */
   public record GitLab(
       @Setting("https://gitlab.com") URI url, Optional<String> group, Optional<Secret> token) {
-    /** Validates the form of the address and the token. */
     public GitLab {
       if (url.toString().contains("/api/v4")) {
         throw new SettingException("url", "must be the server's address; leave out /api/v4");
@@ -66,7 +64,6 @@ public record ApiConfig(Optional<String> org, GitHub github, GitLab gitlab, Jira
    * @param token an API token or a personal access token
    */
   public record Jira(Optional<URI> url, Optional<String> user, Optional<Secret> token) {
-    /** Validates the token's form. */
     public Jira {
       validateToken(token);
     }
@@ -76,10 +73,9 @@ public record ApiConfig(Optional<String> org, GitHub github, GitLab gitlab, Jira
    * The settings for the API of Gitea or Forgejo, as {@code hookline connect gitea} stores them.
    *
    * @param url the server, such as {@code https://git.example.com}
-   * @param token an access token with the scope read:repository
+   * @param token an access token with the scope {@code read:repository}
    */
   public record Gitea(URI url, Secret token) {
-    /** Validates the token's form. */
     public Gitea {
       validateToken(Optional.of(token));
     }

@@ -23,7 +23,7 @@ public final class ApiException extends RuntimeException {
     return new ApiException(message, false, 0);
   }
 
-  /** Returns the HTTP status of a refused request; otherwise 0. */
+  /** Returns the HTTP status if the provider refused the request permanently; otherwise 0. */
   public int status() {
     return status;
   }

@@ -8,8 +8,8 @@ import java.time.format.DateTimeParseException;
 import java.util.regex.Pattern;
 
 /**
- * Reads required fields of a response. Each method throws a permanent {@link ApiException} if its
- * field is missing.
+ * Reads fields of a provider's JSON response. Except for {@link #isBefore}, the methods throw a
+ * permanent {@link ApiException} if the value is missing or invalid.
  */
 public final class ApiFields {
   private static final Pattern OFFSET_WITHOUT_COLON = Pattern.compile("([+-]\\d\\d)(\\d\\d)$");
@@ -46,8 +46,8 @@ public final class ApiFields {
   }
 
   /**
-   * Returns whether the time at a pointer is before a limit. A missing time gives false instead of
-   * an exception, so a caller that reads a list up to the limit does not stop early.
+   * Returns whether the time at a JSON pointer is before {@code limit}. It returns false for a
+   * missing or invalid time, so that a caller that reads a list back to that limit keeps reading.
    */
   public static boolean isBefore(JsonNode node, String pointer, Instant limit) {
     try {
@@ -57,7 +57,7 @@ public final class ApiFields {
     }
   }
 
-  /** Returns a deep copy of an object. */
+  /** Returns a deep copy of a node, which must be a JSON object. */
   public static ObjectNode copy(JsonNode node) {
     if (node instanceof ObjectNode object) {
       return object.deepCopy();

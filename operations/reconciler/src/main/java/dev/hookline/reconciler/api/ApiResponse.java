@@ -43,7 +43,7 @@ public record ApiResponse(int status, Map<String, String> headers, JsonNode body
     return Optional.ofNullable(headers.get(name));
   }
 
-  /** Returns the address of the next page, from the Link header. */
+  /** Returns the URL of the next page, from the {@code Link} header. */
   public Optional<String> nextPage() {
     return header("link").map(NEXT::matcher).filter(Matcher::find).map(link -> link.group(1));
   }

@@ -18,7 +18,9 @@ import java.util.HexFormat;
 
 /** Signs the JSON Web Tokens that authenticate a GitHub App. */
 final class AppKey {
-  /** The start of a PKCS#8 key in DER: version 0 and the algorithm rsaEncryption. */
+  /**
+   * The DER bytes that precede an RSA key in PKCS#8: version 0 and the {@code rsaEncryption} id.
+   */
   private static final byte[] RSA = HexFormat.of().parseHex("020100300d06092a864886f70d0101010500");
 
   private final String appId;
@@ -40,10 +42,7 @@ final class AppKey {
     }
   }
 
-  /**
-   * Converts GitHub's PKCS#1 key to PKCS#8, which Java reads: a sequence of the algorithm and the
-   * key.
-   */
+  /** Converts a key from PKCS#1, which GitHub issues, to PKCS#8, which Java can read. */
   private static byte[] pkcs8(byte[] pkcs1) {
     int length = RSA.length + 4 + pkcs1.length;
     return ByteBuffer.allocate(4 + length)

@@ -20,16 +20,18 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client of GitHub's REST and GraphQL APIs for one organisation. Requests fail with {@link
- * ApiException}.
+ * A client of GitHub's REST and GraphQL APIs for one organisation. Requests are retried, and fail,
+ * as described in {@link ApiClient}.
  */
 public final class GitHubApi {
-  /** The REST API version to request. Later versions lack merge_commit_sha and assignee. */
+  /**
+   * The REST API version to request. Later ones lack {@code merge_commit_sha} and {@code assignee}.
+   */
   private static final String VERSION = "2022-11-28";
 
   /**
-   * The number of failed attempts after which a GraphQL response is accepted although a field has
-   * an error that may be transient.
+   * After this many failed attempts, a GraphQL response is accepted even if some fields have
+   * errors.
    */
   private static final int MAX_FIELD_FAILURES = 5;
 
@@ -41,7 +43,7 @@ public final class GitHubApi {
   private @Nullable JsonNode installationToken;
 
   /**
-   * Creates a client without sending a request.
+   * Creates a client that authenticates with the configured token or App.
    *
    * @param org the organisation at GitHub, unless the settings name an owner
    * @param log receives a line for each retry or rate limit
@@ -84,7 +86,10 @@ public final class GitHubApi {
     return ApiFields.text(installationToken, "/token");
   }
 
-  /** Returns the id of the App's installation in the organisation; empty with a token. */
+  /**
+   * Returns the id of the App's installation in the organisation; empty if the client authenticates
+   * with a personal access token.
+   */
   public Optional<Long> installation() {
     if (app.isPresent() && installation == 0) {
       Function<String, Long> installationOf =
@@ -104,7 +109,9 @@ public final class GitHubApi {
     return "/orgs/" + owner;
   }
 
-  /** Returns a repository's path in the API. The owner may be left out of the name. */
+  /**
+   * Returns a repository's path in the API. The name is {@code owner/repo} or just {@code repo}.
+   */
   public String repository(String name) {
     return "/repos/" + (name.contains("/") ? name : owner + "/" + name);
   }
@@ -170,7 +177,7 @@ public final class GitHubApi {
     return Duration.ofDays(enterpriseServer ? 7 : 3);
   }
 
-  /** Reads one object. */
+  /** Sends a GET, and returns the JSON object in the response. */
   public JsonNode get(String path) {
     return clientOf(path).get(path, JsonNode::isObject).body();
   }
@@ -180,23 +187,24 @@ public final class GitHubApi {
     clientOf(path).post(path, body -> true);
   }
 
-  /** Reads a list. Each page is requested when the stream needs it. */
+  /** Streams the items of a paginated list. Each page is requested when the stream needs it. */
   public Stream<JsonNode> list(String path) {
     return list(path, "");
   }
 
-  /** Reads a list whose pages have their items at a JSON pointer. */
+  /** Like {@link #list(String)}, for pages that have their items at a JSON pointer. */
   public Stream<JsonNode> list(String path, String pointer) {
     String firstPage = path + (path.contains("?") ? "&" : "?") + "per_page=100";
     return clientOf(path).list(firstPage, pointer, ApiResponse::nextPage);
   }
 
   /**
-   * Runs a GraphQL query. A response is not used if an error may have cut its data short.
+   * Runs a GraphQL query, and retries it a few times if the response has errors that may be
+   * transient.
    *
    * @param request builds the query from the number of failed attempts, so that a retry can ask for
    *     less, because GitHub answers a slow query with 502
-   * @param pointer where the response must have an object or a list
+   * @param pointer the JSON pointer at which the response must have an object or a list
    * @return the response; each of its {@code errors} has the path of a field that is null
    */
   public JsonNode query(IntFunction<String> request, String pointer) {
@@ -223,7 +231,7 @@ public final class GitHubApi {
   /**
    * Returns whether an error concerns a pull request's list of files. Such an error is tolerated,
    * because GitHub may never list the files of a huge pull request, and the files only determine
-   * which service it belongs to.
+   * which service the pull request belongs to.
    */
   private static boolean isAboutFiles(JsonNode error) {
     return error.path("path").valueStream().anyMatch(field -> field.asText().equals("files"));

@@ -11,13 +11,12 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * A client for setting up a GitHub App. Its requests need no installation, and fail with {@link
- * ApiException}.
+ * A client for setting up a GitHub App. It authenticates as the App itself, so it works before the
+ * App is installed. Requests are retried, and fail, as described in {@link ApiClient}.
  */
 public final class GitHubAppApi {
   private final ApiClient client;
 
-  /** Creates a client for the App in the settings, without sending a request. */
   public GitHubAppApi(ApiConfig.GitHub config, Sleeper sleeper, Consumer<String> log) {
     AppKey key = new AppKey(config.appId().orElseThrow(), config.appKey().orElseThrow());
     client =
@@ -48,7 +47,7 @@ public final class GitHubAppApi {
         "PATCH", "/app/hook/config", failures -> body, (config, failures) -> config.isObject());
   }
 
-  /** Returns the logins of the accounts in which the App is installed and not suspended. */
+  /** Returns the logins of up to 100 accounts in which the App is installed and not suspended. */
   public List<String> installedIn() {
     return firstPage("/app/installations").stream()
         .filter(installation -> !installation.hasNonNull("suspended_at"))
@@ -56,12 +55,12 @@ public final class GitHubAppApi {
         .toList();
   }
 
-  /** Returns the last 100 attempts to deliver, the newest first. */
+  /** Returns the last 100 delivery attempts of the App's webhook, newest first. */
   public List<JsonNode> deliveries() {
     return firstPage("/app/hook/deliveries");
   }
 
-  /** Requests another attempt of a listed delivery. */
+  /** Asks GitHub to redeliver an entry of {@link #deliveries}. */
   public void redeliver(JsonNode delivery) {
     String path = "/app/hook/deliveries/" + delivery.path("id").asLong() + "/attempts";
     client.post(path, body -> true);

@@ -16,8 +16,8 @@ import java.util.function.IntFunction;
 import java.util.stream.Stream;
 
 /**
- * A client of GitLab's API for one group. Paths are relative to {@code /api/v4}. Requests fail with
- * {@link ApiException}.
+ * A client of GitLab's API for one group. Paths are relative to {@code /api/v4}. Requests are
+ * retried, and fail, as described in {@link ApiClient}.
  */
 public final class GitLabApi {
   private static final String REST = "/api/v4";
@@ -29,7 +29,7 @@ public final class GitLabApi {
   private final ApiClient client;
 
   /**
-   * Creates a client without sending a request.
+   * Creates a client that authenticates with the configured token.
    *
    * @param org the group at GitLab, unless the settings name a group
    * @param log receives a line for each retry or rate limit
@@ -67,24 +67,25 @@ public final class GitLabApi {
     return client.now();
   }
 
-  /** Returns how long GitLab lists a delivery. */
+  /** Returns how long a delivery stays in a webhook's event log at GitLab. */
   public Duration deliveryRetention() {
     return Duration.ofDays(7);
   }
 
-  /** Reads one object. */
+  /** Sends a GET, and returns the JSON object in the response. */
   public JsonNode get(String path) {
     return client.get(REST + path, JsonNode::isObject).body();
   }
 
-  /** Reads a list. Each page is requested when the stream needs it. */
+  /** Streams the items of a paginated list. Each page is requested when the stream needs it. */
   public Stream<JsonNode> list(String path) {
     return list(path, 100);
   }
 
   /**
-   * Reads a list with a page size. It follows {@code x-next-page}, because the Link header has the
-   * server's external URL, which may differ from the configured URL.
+   * Like {@link #list(String)}, with the given page size. It prefers the {@code x-next-page}
+   * header, because {@code Link} contains GitLab's external URL, which may differ from the
+   * configured one.
    */
   public Stream<JsonNode> list(String path, int pageSize) {
     String firstPage = REST + path + (path.contains("?") ? "&" : "?") + "per_page=" + pageSize;
@@ -99,11 +100,12 @@ public final class GitLabApi {
   }
 
   /**
-   * Runs a GraphQL query. GitLab answers a slow query with errors and a part of the data.
+   * Runs a GraphQL query. It retries a response with errors a few times, because GitLab answers a
+   * slow query with errors and partial data.
    *
    * @param request computes the query from the number of failed attempts
-   * @param pointer where the response must have an object
-   * @return the response; each of its {@code errors} is about a field that failed repeatedly
+   * @param pointer the JSON pointer at which the response must have an object
+   * @return the response, which may still contain {@code errors} for single fields
    */
   public JsonNode query(IntFunction<String> request, String pointer) {
     BiPredicate<JsonNode, Integer> isFinal =

@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.stream.Stream;
 
-/** Deletes a directory recursively. */
 public final class FileTree {
   private FileTree() {}
 

@@ -83,7 +83,7 @@ public final class LoopbackPort {
     }
   }
 
-  /** The variable that fixes a component's port, such as {@code HOOKLINE_KAFKA_PORT}. */
+  /** The environment variable that sets a component's port, such as {@code HOOKLINE_KAFKA_PORT}. */
   public static String portVariable(String component) {
     return "HOOKLINE_" + component.toUpperCase(Locale.ROOT) + "_PORT";
   }

@@ -14,9 +14,9 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * The passwords of ClickHouse's five users, the console, Redis and PostgreSQL. Each password is in
- * a file such as {@code passwords/analyst}, which only its owner can read. The servers read these
- * files at every start.
+ * The passwords of ClickHouse's five users, the console, Redis and PostgreSQL, and the console's
+ * two access tokens. Each password is in a file such as {@code passwords/analyst}, which only its
+ * owner can read. The servers read these files at every start.
  */
 public enum Password {
   MIGRATION,
@@ -34,8 +34,8 @@ public enum Password {
   private static final int RANDOM_BYTES = 24;
 
   /**
-   * The console's minimum secret length. A shorter secret must not be stored, because the console
-   * would then fail to start.
+   * The minimum length of the console's password and tokens. A shorter value must not be stored,
+   * because the console would then fail to start.
    */
   private static final int MIN_CONSOLE_LENGTH = 16;
 
@@ -62,8 +62,9 @@ public enum Password {
   }
 
   /**
-   * Returns the environment for a child process, which sets each password's {@code _FILE} variable
-   * and clears any password that the process would inherit.
+   * Returns the environment variables that pass the passwords to a child process as files. For
+   * example, {@code HOOKLINE_REDIS_PASSWORD_FILE} is set, and {@code HOOKLINE_REDIS_PASSWORD} is
+   * emptied so that it is not inherited.
    */
   public static Map<String, String> variables(DataDirectory stack) {
     Map<String, String> variables = new HashMap<>();

@@ -28,8 +28,8 @@ final class PortReservations {
   }
 
   /**
-   * Reserves a port until this JVM ends. If the file cannot be locked, two JVMs may get the same
-   * port, and the second server reports that it is in use.
+   * Reserves a port until this JVM ends. If file locking fails altogether, the reservation holds
+   * only within this JVM.
    *
    * @return false if the port is already reserved, even by this JVM
    */

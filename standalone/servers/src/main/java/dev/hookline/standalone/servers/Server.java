@@ -12,6 +12,5 @@ public interface Server {
   /** Pauses the component: connections stay open, but nothing responds. */
   void pause();
 
-  /** Resumes a paused component. */
   void resume();
 }

@@ -15,8 +15,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Checks the health of each process of a running stack. The state file is not enough for this,
- * because a process may hang, and the supervisor cannot update the file on a full disk.
+ * Checks the health of each process of a running stack. Reading {@code state.json} is not enough,
+ * because that file does not show a hanging process, and is not updated on a full disk.
  */
 final class ProcessCheck {
 

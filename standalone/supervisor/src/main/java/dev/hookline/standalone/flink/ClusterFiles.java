@@ -113,7 +113,7 @@ final class ClusterFiles {
     return server.run(command, environment());
   }
 
-  /** Starts a TaskManager; the parameters are those of {@link #startJobManager}. */
+  /** Starts a TaskManager with the given JVM memory options and Flink {@code -D} arguments. */
   ChildProcess startTaskManager(String process, List<String> memory, List<String> settings) {
     List<String> args = new ArrayList<>(List.of("--configDir", home.resolve("conf").toString()));
     args.addAll(settings);

@@ -195,7 +195,9 @@ public final class FlinkCluster extends ProcessGroup {
       return this;
     }
 
-    /** Requires the stack's certificate on the REST, RPC, blob and data ports. */
+    /**
+     * Enables mutual TLS with the stack's certificate on Flink's REST, RPC, blob and data ports.
+     */
     public Builder mutualTls(StackCredentials credentials) {
       this.tls = Optional.of(credentials);
       return this;
@@ -225,7 +227,8 @@ public final class FlinkCluster extends ProcessGroup {
     }
 
     /**
-     * Starts the processes and waits until the job is known and every TaskManager is registered.
+     * Starts the processes and waits until the JobManager lists the job and every TaskManager is
+     * registered.
      *
      * @throws StandaloneException with the log's end when a process does not come up
      */

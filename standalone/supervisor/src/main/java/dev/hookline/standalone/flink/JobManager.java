@@ -7,7 +7,6 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 
-/** A JobManager of a cluster in application mode. */
 final class JobManager extends ProcessService {
   static final String NAME = "flink-jobmanager";
 

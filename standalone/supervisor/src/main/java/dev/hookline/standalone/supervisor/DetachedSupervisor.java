@@ -34,8 +34,8 @@ public final class DetachedSupervisor {
   private DetachedSupervisor() {}
 
   /**
-   * Runs {@code up} in a new session and waits until the stack is up. Ctrl-C and closing the
-   * terminal do not affect that session.
+   * Runs {@code up} as a background process and waits until the stack is up. The process has its
+   * own Unix session, so Ctrl-C and closing the terminal do not affect it.
    *
    * @param gatewayConfig the gateway's configuration file
    * @return the state of the stack once it is ready
@@ -72,7 +72,7 @@ public final class DetachedSupervisor {
     }
   }
 
-  /** Returns the command line of the supervisor's JVM, in a new session. */
+  /** Returns the command that starts the supervisor's JVM in a new Unix session. */
   static List<String> javaCommand(String... arguments) {
     List<String> command = new ArrayList<>(List.of("setsid", Jvm.JAVA.toString()));
     command.addAll(List.of("-Xms32m", "-Xmx256m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));

@@ -19,7 +19,7 @@ import java.util.List;
  * job-stopped} exists in the data directory, the supervisor keeps Flink's processes stopped.
  */
 public final class LocalJobControl implements JobControl {
-  /** The state of a process that the supervisor keeps stopped. */
+  /** The value that {@code state.json} shows for a process that the supervisor keeps stopped. */
   static final String STOPPED = "stopped";
 
   /**
@@ -63,8 +63,7 @@ public final class LocalJobControl implements JobControl {
   }
 
   /**
-   * Returns whether the job has state in this data directory, which is true from its first start
-   * until the state is removed.
+   * Returns whether the job's checkpoint directory exists. The job creates it at its first start.
    */
   boolean hasState() {
     return Files.exists(checkpoints());
@@ -76,7 +75,8 @@ public final class LocalJobControl implements JobControl {
   }
 
   /**
-   * Allows the supervisor to start the job again, and returns whether a recovery had stopped it.
+   * Deletes the {@code job-stopped} file, so that the supervisor may start the job again. Returns
+   * whether the file existed.
    */
   boolean release() {
     try {

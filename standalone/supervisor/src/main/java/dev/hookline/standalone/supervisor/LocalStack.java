@@ -53,8 +53,8 @@ final class LocalStack implements AutoCloseable {
   }
 
   /**
-   * Starts the servers and the gateway, and migrates. If a component fails, the earlier components
-   * keep running until {@link #close}.
+   * Starts the servers and the gateway, and applies the migrations. If a component fails to start,
+   * those already started keep running until {@link #close}.
    */
   void start(Installation installation) {
     // Start the gateway first if its topic already exists, because senders that do not retry lose
@@ -81,8 +81,8 @@ final class LocalStack implements AutoCloseable {
   }
 
   /**
-   * Returns whether the topic settings are the same as at the last migration, in which case the
-   * next migration will neither change nor reject the topic.
+   * Returns whether the Kafka topic was already set up with the current settings. If so, the
+   * gateway can start before the migration.
    */
   private boolean isTopicSetUp(Installation installation) {
     try {

@@ -199,7 +199,10 @@ public final class ServerGroup implements AutoCloseable {
     };
   }
 
-  /** Waits for a component's start, which has its own timeout, and records the result. */
+  /**
+   * Waits until a component has started, and adds it to the running components. If its start fails,
+   * adds the exception to {@code failures}.
+   */
   private synchronized void collect(
       ServerType type, Future<ManagedService> service, List<RuntimeException> failures) {
     try {

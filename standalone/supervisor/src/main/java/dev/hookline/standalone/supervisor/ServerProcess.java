@@ -49,9 +49,9 @@ public final class ServerProcess extends ProcessService {
     }
 
     /**
-     * Returns the directory with the program's jars. A checkout has a second directory that
-     * includes the application. It is used only if this process has the application on its class
-     * path too, because this process migrates the database.
+     * Returns the directory with the program's jars. A checkout also has a variant under {@code
+     * lib/application} that includes the delivery metrics. That variant is used only if this
+     * process includes them too, because otherwise its migrations would not create their tables.
      */
     public Path lib(Path dist) {
       Path withApplication = dist.resolve("lib/application").resolve(label());

@@ -114,9 +114,9 @@ public record StackDirectory(Path directory) {
   }
 
   /**
-   * Copies the table definitions that an archive ships into the data directory, unless that already
-   * has a {@code conf} directory. Users edit them there, because the archive may be read-only and
-   * is replaced by an upgrade.
+   * Copies {@code conf/tables} from the release archive into the data directory, unless the data
+   * directory already contains {@code conf}. Users edit the copy, because the archive may be
+   * read-only and is replaced by an upgrade.
    */
   void copyTablesOfArchive(Path archive) {
     Path shipped = archive.resolve("conf/tables");

@@ -53,10 +53,10 @@ public final class StackSettings {
   /** The environment variable with the number of TaskManagers; one is enough for the job. */
   public static final String TASK_MANAGERS = "HOOKLINE_TASK_MANAGERS";
 
-  /** The environment variable that starts the console without a password if true. */
+  /** The environment variable that, if {@code true}, starts the console without a password. */
   public static final String OPEN_CONSOLE = "HOOKLINE_CONSOLE_OPEN";
 
-  /** The environment variable that turns off disk syncs in Kafka and ClickHouse if false. */
+  /** The environment variable that, if {@code false}, turns off syncs in Kafka and ClickHouse. */
   public static final String SYNC = "HOOKLINE_SYNC";
 
   private static final String BACKUP_TO = "HOOKLINE_BACKUP_TO";
@@ -140,8 +140,8 @@ public final class StackSettings {
   }
 
   /**
-   * Returns whether to start the outbox. An existing outbox always starts, because it may hold
-   * accepted events.
+   * Returns whether to start PostgreSQL for the outbox. It starts if {@link #WITH} asks for it, and
+   * also if its data exists, because that data may contain accepted events.
    */
   boolean hasOutbox() {
     return requestsOutbox(context) || Files.exists(context.home().resolve("postgres/data"));

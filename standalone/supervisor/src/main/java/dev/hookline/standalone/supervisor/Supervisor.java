@@ -171,8 +171,9 @@ public final class Supervisor implements AutoCloseable {
   }
 
   /**
-   * Checks the job once. The result has no value while it is worth waiting longer. Otherwise its
-   * value is empty if the job is running, or describes a failure that no restart can fix.
+   * Checks the Flink job once. Returns no value if the caller should poll again, an empty {@code
+   * Optional} if the job runs, or the error message if the job failed because Kafka has lost
+   * records.
    */
   private FlinkResult<Optional<String>> pollJob() {
     Optional<String> reason = jobProblem();
@@ -227,10 +228,7 @@ public final class Supervisor implements AutoCloseable {
     return this;
   }
 
-  /**
-   * Stops printing progress messages, so that the caller's final output stays at the bottom of the
-   * screen.
-   */
+  /** Stops printing progress messages, so that they do not follow the caller's final output. */
   public void muteSteps() {
     stepOutput = step -> {};
   }
@@ -285,7 +283,8 @@ public final class Supervisor implements AutoCloseable {
   }
 
   /**
-   * Waits for another thread's stop, because the exit hook and a caller may stop at the same time.
+   * Waits until another thread has stopped the stack. The shutdown hook and a caller may both call
+   * {@link #close} at the same time.
    */
   private void awaitOtherStop() {
     try {

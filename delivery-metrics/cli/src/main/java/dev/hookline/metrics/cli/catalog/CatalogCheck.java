@@ -18,10 +18,8 @@ public final class CatalogCheck {
   private CatalogCheck() {}
 
   /**
-   * Compares a catalog with the events.
-   *
-   * @return a line for each unknown account, repository, project or team, with the nearest known
-   *     name
+   * Returns a warning for each account, repository, project or team in the catalog that no event
+   * mentions. A warning suggests a similar known name if there is one.
    */
   public static List<String> warnings(CatalogDocument document, NameLookup names) {
     CatalogCheck checker = new CatalogCheck();
@@ -66,8 +64,8 @@ public final class CatalogCheck {
   }
 
   /**
-   * Checks the teams of services and working hours. The comparison is case-sensitive, because
-   * Payments and payments would be two teams.
+   * Checks that the teams named under {@code services} and {@code working_hours} exist. The
+   * comparison is case-sensitive, because {@code Payments} and {@code payments} would be two teams.
    */
   private void checkTeamNames(Catalog catalog, Set<String> teamsWithMembers) {
     Set<String> known = new TreeSet<>(teamsWithMembers);

@@ -11,17 +11,17 @@ import dev.hookline.reports.setup.CatalogDocument;
 
 /** Reads and writes the {@code catalogs} table. Writing needs ClickHouse's writer user. */
 public final class CatalogTable {
-  /** A catalog and its version. If no catalog was ever applied, it is empty and has version 0. */
+  /**
+   * A catalog and its version. If none was ever applied, the catalog is empty and the version is 0.
+   */
   public record Stored(CatalogDocument document, long version) {}
 
   private final Installation installation;
 
-  /** Creates the accessor without sending a query. */
   public CatalogTable(Installation installation) {
     this.installation = installation;
   }
 
-  /** Reads an organisation's catalog. */
   public Stored read(String org) {
     Sql query = Sql.of("SELECT document, version FROM catalogs FINAL WHERE org = {org:String}");
     JsonNode row = installation.analyst().query(query.bind("org", org)).at("/data/0");

@@ -39,9 +39,9 @@ final class ConnectGiteaWithFetch extends ConnectSecretCommand.Gitea {
   }
 
   /**
-   * Verifies the server and the token, and returns them as the connection's {@code api} section.
-   * Stored values are reused if none are given, but a stored token is never sent to a different
-   * server.
+   * Verifies Gitea's URL and API token, and returns them as the connection's {@code api} section.
+   * The stored URL and token are the defaults, but the stored token is never sent to a different
+   * URL.
    */
   @Override
   protected ObjectNode sections(ConnectSession connection) {

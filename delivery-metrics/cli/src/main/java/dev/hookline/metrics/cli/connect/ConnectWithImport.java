@@ -12,7 +12,6 @@ import picocli.CommandLine.Command;
 
 /** The subcommands of {@code connect} for the sources whose history can be imported. */
 public final class ConnectWithImport {
-  /** All of these subcommands. */
   public static final List<Class<?>> COMMANDS =
       List.of(GitHub.class, GitLab.class, ConnectGiteaWithFetch.class, Jira.class, Git.class);
 

@@ -21,8 +21,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Connects GitHub with a token instead of webhooks. The worker then runs the import, while this
- * class shows its progress.
+ * Connects GitHub with an API token instead of webhooks. The worker then imports the history, while
+ * this class shows the import's progress.
  */
 final class TokenSetup {
 

@@ -46,7 +46,10 @@ public final class AnalyticsBench extends Benchmark {
 
   private static final String BUSY_ORG = "busy";
 
-  /** The size of the second organisation's import, which is a quarter of the default history. */
+  /**
+   * The size of the second organisation's import, in copies of the simulated company from which
+   * {@link GeneratedHistory} is built. It is a quarter of the default history.
+   */
   private static final int IMPORTED_COPIES = 10;
 
   private static final int NEW_REPOSITORIES = 2_000;
@@ -83,8 +86,8 @@ public final class AnalyticsBench extends Benchmark {
   private long monorepoSize = 100_000;
 
   /**
-   * The repositories that the probe deploys. There are two, so that two accounts with the same
-   * login are active.
+   * The repositories that {@link DeploymentProbe} deploys. There are two, to cover the case of two
+   * active accounts with the same login.
    */
   private final List<TrunkRepository> smallRepositories =
       List.of(new TrunkRepository("small", 1, 1), new TrunkRepository("little", 3, 1));
@@ -236,8 +239,8 @@ public final class AnalyticsBench extends Benchmark {
   }
 
   /**
-   * Runs a load in the busy organisation, and measures the deployment latency of the quiet
-   * organisation until the facts of that load are computed.
+   * Runs a load in one organisation, and meanwhile measures how long the deployments of another
+   * organisation take to reach the metrics. It ends when the facts of the load are computed.
    */
   private void measureBeside(String name, Runnable load, DeploymentProbe probe)
       throws InterruptedException {
@@ -252,7 +255,10 @@ public final class AnalyticsBench extends Benchmark {
     report.add(name + ": all objects and facts, s", computed.join());
   }
 
-  /** Stores one deployed change in each new repository, in several inserts as the job does. */
+  /**
+   * Creates many repositories with one deployed change each. They are inserted in batches, one per
+   * checkpoint interval, as the Flink job would do.
+   */
   private void addRepositories() {
     for (int first = 0; first < NEW_REPOSITORIES; first += NEW_REPOSITORIES_PER_INSERT) {
       try (ObjectInserter objects = new ObjectInserter(writer, BUSY_ORG, "")) {
@@ -275,7 +281,10 @@ public final class AnalyticsBench extends Benchmark {
     return seconds;
   }
 
-  /** Reports the latencies from the gateway's 2xx for a deployment until v_changes showed it. */
+  /**
+   * Reports the latencies from the gateway's 2xx for a deployment until {@code v_changes} showed
+   * it.
+   */
   private void reportDelays(String name, List<Double> seconds, int goalSeconds) {
     report.atMost(name + " shows, median, s", percentile(seconds, 50), goalSeconds);
     report.add(name + " shows, slowest, s", Collections.max(seconds));

@@ -15,7 +15,7 @@ import java.util.function.BooleanSupplier;
 
 /**
  * Measures end-to-end latency by merging and deploying pull requests through the gateway, and
- * waiting until v_changes shows them as deployed.
+ * waiting until {@code v_changes} shows them as deployed.
  */
 final class DeploymentProbe {
 
@@ -59,7 +59,10 @@ final class DeploymentProbe {
     return seconds;
   }
 
-  /** Returns the seconds from the 2xx of a deployment until its change is shown as deployed. */
+  /**
+   * Merges and deploys one pull request. Returns the seconds from the gateway's 2xx for the
+   * deployment until the change is shown as deployed.
+   */
   private double deploy(TrunkRepository repository) throws InterruptedException {
     for (Webhook webhook : repository.merge(Instant.now())) {
       sender.send(webhook.eventType(), webhook.deliveryId(), webhook.body());

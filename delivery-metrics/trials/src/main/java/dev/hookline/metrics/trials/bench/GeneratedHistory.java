@@ -19,8 +19,9 @@ import java.util.Set;
 import java.util.StringJoiner;
 
 /**
- * Generates and stores two years of an organisation's history. The simulator produces a seed with
- * 12 people and 5 repositories, which ClickHouse then copies with new ids and names.
+ * Generates and stores two years of an organisation's history. The simulator produces the history
+ * of a small company with 12 people and 5 repositories, called the <em>seed</em>. ClickHouse then
+ * copies the seed many times, with new ids and names.
  */
 final class GeneratedHistory {
 
@@ -33,12 +34,15 @@ final class GeneratedHistory {
   private static final int MIN_COPIES = 40;
 
   /**
-   * Maximum size of the seed. A larger history gets more copies instead, so that the simulator's
-   * time and heap stay bounded.
+   * Maximum number of events that the simulator generates. A larger history consists of more copies
+   * of these events, so that the simulator's time and heap stay bounded.
    */
   private static final long MAX_SEED_EVENTS = 262_500;
 
-  /** The number of copies per INSERT, which keeps each statement within the client's timeout. */
+  /**
+   * How many copies of the simulated history one INSERT writes. More could exceed the client's
+   * timeout.
+   */
   private static final int COPIES_PER_STATEMENT = 5;
 
   private static final int SEED_PEOPLE = 12;
@@ -89,8 +93,8 @@ final class GeneratedHistory {
   }
 
   /**
-   * Stores copies of the seed's objects for another organisation. {@link #load} must have run
-   * first.
+   * Stores the objects of the simulated history {@code copies} times for another organisation.
+   * {@link #load} must have run first.
    */
   void importObjects(String org, int copies) {
     ObjectTypes.all().forEach(type -> copy(type.table(), org, copies));
@@ -132,7 +136,10 @@ final class GeneratedHistory {
     }
   }
 
-  /** Returns the SQL for a column's value in one copy. All copies share the bots. */
+  /**
+   * Returns the SQL expression for a column in one copy of the simulated history. It makes ids and
+   * names unique to the copy, except those of bots.
+   */
   private static String valueInCopy(String table, String column, String type) {
     if (type.equals("UInt64") && column.matches("(.*_)?id")) {
       // Interleaved, so that ids still grow with time across all repositories.

@@ -14,8 +14,8 @@ import dev.hookline.simulator.organisation.Webhook;
 import java.util.Map;
 
 /**
- * Inserts the objects of webhooks directly into ClickHouse, bypassing the job. Closing it flushes
- * the remaining rows.
+ * Inserts the objects of webhooks directly into ClickHouse, bypassing the Flink job. Closing it
+ * flushes the remaining rows.
  */
 final class ObjectInserter implements AutoCloseable {
 

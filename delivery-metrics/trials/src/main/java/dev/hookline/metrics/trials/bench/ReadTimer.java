@@ -23,7 +23,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Measures the search, the latest events, and the pages of single objects. */
+/**
+ * Measures the response times of the search, the list of latest events, and the pages of single
+ * objects.
+ */
 final class ReadTimer {
   private static final int RUNS = 5;
   private static final int LOOKUP_GOAL_MILLIS = 150;
@@ -76,7 +79,10 @@ final class ReadTimer {
     measurePage("incident", INCIDENT_KEY, pages::incident);
   }
 
-  /** Searches for a deployed pull request in each way, and for a letter that most titles have. */
+  /**
+   * Measures searches for a deployed pull request by issue key, number, commit and title, and a
+   * search for a letter that most titles contain.
+   */
   private void measureSearches() {
     JsonNode change = analyst.query(Sql.of(LATEST_LIVE_CHANGE)).at("/data/0");
     if (change.isMissingNode()) {

@@ -27,8 +27,8 @@ final class TrunkRepository {
   private long pullRequests;
 
   /**
-   * Creates a repository. Repositories with different small values of {@code number} share no ids,
-   * so each has its own deploying bot, although all these bots have the login {@code
+   * Creates a repository. Its ids are derived from {@code number}, which should be small and
+   * unique. Each repository thus has its own deploying bot, although all have the login {@code
    * github-actions[bot]}.
    */
   TrunkRepository(String name, int number, int services) {
@@ -49,7 +49,10 @@ final class TrunkRepository {
     return pullRequests;
   }
 
-  /** Returns the catalog with this repository's services, as the table stores it. */
+  /**
+   * Returns a catalog that defines this repository's services, as JSON for the {@code catalogs}
+   * table.
+   */
   String catalog() {
     String service =
         "\"s%1$d\": {\"repository\": \"%2$s/%3$s\", \"path\": \"s%1$d\", \"environment\": \"prod-%1$d\"}";
@@ -60,7 +63,7 @@ final class TrunkRepository {
 
   /**
    * Merges and deploys pull requests until there are {@code number} of them. They are spaced so
-   * that {@code total} pull requests would span the two years evenly.
+   * that {@code total} pull requests would evenly cover {@link GeneratedHistory#SPAN}.
    */
   void shipUpTo(long number, long total, ObjectInserter objects) {
     Duration interval = GeneratedHistory.SPAN.dividedBy(total);

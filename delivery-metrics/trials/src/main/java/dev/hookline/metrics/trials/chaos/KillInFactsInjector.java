@@ -9,8 +9,8 @@ import dev.hookline.testsupport.proxy.RequestHold;
 import java.time.Duration;
 
 /**
- * Kills the worker in the middle of an update of the facts, while the proxy holds one of its
- * inserts. The insert is released after the restart, so it may arrive late.
+ * Kills the worker in the middle of an update of the facts, while a proxy in front of ClickHouse
+ * holds back one of its inserts. The insert is released after the restart, so it may arrive late.
  */
 final class KillInFactsInjector implements FaultInjector.OneShot {
 

@@ -86,8 +86,8 @@ public final class AlertsDemo implements AutoCloseable {
   }
 
   /**
-   * Runs the demo on a running stack and returns the result line. Fails unless exactly one message
-   * arrives.
+   * Runs the demo on a running stack and returns a one-line summary. Fails unless the receiver gets
+   * exactly one alert, ignoring repeated requests with the same {@code webhook-id}.
    */
   public String play(Installation installation, StackDirectory home, Terminal terminal) {
     CountDownLatch killed = new CountDownLatch(1);

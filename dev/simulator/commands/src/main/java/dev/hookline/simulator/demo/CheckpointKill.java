@@ -106,9 +106,8 @@ public final class CheckpointKill {
   }
 
   /**
-   * Returns the id of a checkpoint that is blocked by the paused ClickHouse, which is assumed if it
-   * is still in progress after 700 ms. A checkpoint that had already flushed when ClickHouse was
-   * paused completes sooner.
+   * Returns the id of a checkpoint that the paused ClickHouse is blocking, if there is one. A
+   * checkpoint counts as blocked if it is still in progress 700 ms after it was seen.
    */
   private FlinkResult<Long> inProgress(long after) {
     FlinkResult<FlinkClient.Checkpoints> checkpoints = flink.checkpoints();

@@ -54,7 +54,7 @@ public final class Demo {
   /** How far the clock of a gateway on another machine may be behind. */
   private static final Duration MAX_CLOCK_SKEW = Duration.ofMinutes(5);
 
-  /** Requests that the gateway must refuse. */
+  /** The kinds of invalid request that the demo sends, and that the gateway must refuse. */
   private static final List<InvalidRequest> INVALID_REQUESTS =
       List.of(
           InvalidRequest.WRONG_SIGNATURE,
@@ -72,9 +72,10 @@ public final class Demo {
   private final @Nullable Integer events;
 
   /**
-   * Prepares a run.
+   * Prepares a run of the demo.
    *
-   * @param events the number of deliveries; null for all that are not stored yet
+   * @param events the number of deliveries; null to derive it from the number of simulated webhooks
+   *     that are not stored yet
    */
   public Demo(CliContext context, Terminal terminal, DemoPlugin plugin, @Nullable Integer events) {
     this.context = context;
@@ -195,8 +196,8 @@ public final class Demo {
   }
 
   /**
-   * Returns whether the gateway is configured with the demo's custom source, which is not the case
-   * if it runs with the user's own settings file.
+   * Returns whether the gateway has a secret for the custom source of {@link DemoOrders}. It may
+   * lack one if it runs with the user's own settings file.
    */
   private boolean hasShop(Installation installation) {
     return installation

@@ -91,7 +91,7 @@ public final class DemoOrders {
 
   /**
    * Waits until the rollup's revenue reaches {@code sent} cents or the timeout passes, and returns
-   * that revenue.
+   * the rollup's revenue.
    */
   static long rollupCents(ClickHouseClient analyst, long sent, Duration timeout)
       throws InterruptedException {
@@ -111,8 +111,8 @@ public final class DemoOrders {
   }
 
   /**
-   * Creates the shop's tables, unless the installation has events of a real organisation, and
-   * returns whether it has succeeded.
+   * Creates the tables of the demo's shop, and returns whether that succeeded. Creates nothing if
+   * the installation contains events of a real organisation.
    */
   static boolean createTables(Installation installation, Path folder, Consumer<String> report) {
     Optional<ClickHouseClient> client = installation.migrationClient();

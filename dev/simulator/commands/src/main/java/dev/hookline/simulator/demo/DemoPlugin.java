@@ -15,7 +15,8 @@ import java.util.ServiceLoader;
 public interface DemoPlugin {
 
   /**
-   * Runs a different demo if this plugin's options request it, and returns whether it has done so.
+   * Lets the plugin replace the standard demo if its options ask for that. Returns true if it has
+   * run its own demo.
    */
   default boolean runInstead(
       CliContext context, InstallationOption installation, boolean exit, boolean json)
@@ -39,7 +40,7 @@ public interface DemoPlugin {
   /** Returns the alert that {@code hookline demo alerts} causes. */
   AlertScenario alertScenario();
 
-  /** Returns the application's plugin, or the pipeline's own if the class path has none. */
+  /** Returns the application's plugin, or {@link PipelineDemo} if the class path has none. */
   static DemoPlugin load() {
     return ServiceLoader.load(DemoPlugin.class).findFirst().orElseGet(PipelineDemo::new);
   }

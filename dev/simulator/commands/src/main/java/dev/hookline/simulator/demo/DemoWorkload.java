@@ -83,7 +83,8 @@ public final class DemoWorkload implements Supplier<ScheduledDelivery> {
    *
    * @param missing the webhooks that are not stored yet, oldest first; if there are too many, the
    *     newest are sent
-   * @param events the number of deliveries; null for all that are missing
+   * @param events the number of deliveries; null for the size of {@code missing}, kept between
+   *     {@link #MIN_EVENTS} and {@link #MAX_EVENTS}
    * @param secrets the webhook secret of each source
    * @param providers looks up the provider of a source
    */
@@ -148,7 +149,7 @@ public final class DemoWorkload implements Supplier<ScheduledDelivery> {
         repeat);
   }
 
-  /** Returns a ping that the gateway must reject. */
+  /** Returns a ping that the gateway must refuse. */
   ScheduledDelivery invalid(InvalidRequest invalid) {
     OutgoingDelivery ping =
         ping(invalid == InvalidRequest.UNKNOWN_ORGANISATION ? InvalidRequest.NOBODY : Demo.ORG);

@@ -5,12 +5,12 @@ import dev.hookline.contract.ContentHash;
 import java.util.Map;
 
 /**
- * A delivery's content and expected outcome, which the checks compare with the stored rows and
- * which is computed independently of the job.
+ * What a delivery contains, and what Hookline must store for it. The expected values are computed
+ * independently of the job, so that checks can compare them with the stored rows.
  *
  * @param identity {@code org:source:eventId}
  * @param org the organisation in the URL
- * @param source {@code github} or {@code jira}
+ * @param source such as {@code github} or {@code jira}
  * @param eventType the provider's event type
  * @param bodyHash SHA-256 of the body as sent, lower-case hex
  * @param payloadHash SHA-256 of the JSON in the body (for a form, of its payload field), lower-case
@@ -39,8 +39,8 @@ public record DeliverySpec(
     /** The delivery must result in exactly one row in {@code v_events}. */
     ROW,
     /**
-     * The gateway must accept the delivery, and it must result in one row in {@code
-     * v_rejected_events}.
+     * The gateway must accept the delivery, but the job must store it in {@code v_rejected_events}
+     * instead of counting it.
      */
     REJECTED,
     /** The gateway must refuse the delivery, so it gets no 2xx and no row in any table. */

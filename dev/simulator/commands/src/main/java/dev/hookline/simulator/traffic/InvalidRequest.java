@@ -8,7 +8,7 @@ import dev.hookline.provider.HubSignature;
 import java.util.Arrays;
 import java.util.List;
 
-/** The kinds of request that a gateway must reject, whatever the state of Kafka and Redis. */
+/** The kinds of request that a gateway must refuse, whatever the state of Kafka and Redis. */
 public enum InvalidRequest {
   WRONG_SIGNATURE(401),
   NO_SIGNATURE(401),
@@ -58,7 +58,7 @@ public enum InvalidRequest {
     this.onlySource = onlySource;
   }
 
-  /** Returns the kinds that apply to a provider. */
+  /** Returns the kinds of invalid request that can be made for a source, such as {@code github}. */
   public static List<InvalidRequest> of(String source) {
     return Arrays.stream(values())
         .filter(invalid -> invalid.onlySource.isEmpty() || invalid.onlySource.equals(source))

@@ -23,14 +23,14 @@ public record ScheduledDelivery(
 
   public enum Start {
     NOW,
-    /** When {@link Traffic} ends, after all other deliveries. */
+    /** The first attempt is made when {@link Traffic} ends, after all other deliveries. */
     AT_END
   }
 
   /** When a delivery is sent a second time, whatever its first response was. */
   public enum Repeat {
     NEVER,
-    /** At the same time as the original. */
+    /** The duplicate is sent at the same time as the original. */
     AT_ONCE,
     AFTER_RESPONSE,
     /** When {@link Traffic} ends. */

@@ -18,9 +18,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntPredicate;
 
 /**
- * Sends deliveries, and retries each with backoff until it gets a final response, which is a 2xx or
- * a 4xx other than 408 and 429. Attempts go to the gateways in turn, and are recorded in a {@link
- * HistoryLog}. Non-blocking and thread-safe.
+ * Sends deliveries to the gateways in turn, and records each attempt in a {@link HistoryLog}. A
+ * delivery is retried with backoff, for up to {@link #MAX_ATTEMPTS} attempts, until it gets a final
+ * response: a 2xx, or a 4xx other than 408 and 429. Non-blocking and thread-safe.
  */
 public final class Sender implements AutoCloseable {
 
@@ -78,8 +78,8 @@ public final class Sender implements AutoCloseable {
   }
 
   /**
-   * Makes the sender skip a gateway that fails the test, as a load balancer would. The test
-   * receives the gateway's number, starting at 1.
+   * Sets a health check for the gateways, as a load balancer has. If it returns false for a
+   * gateway's number, which starts at 1, the attempt goes to the next gateway.
    */
   public Sender rotatingOver(IntPredicate gatewayTest) {
     this.inRotation = gatewayTest;
@@ -87,8 +87,8 @@ public final class Sender implements AutoCloseable {
   }
 
   /**
-   * Sends a delivery until it gets a final response. The result is false if the retries ran out or
-   * the sender was closed.
+   * Sends a delivery, with retries. The result is true if it got a final response, and false if the
+   * retries ran out or the sender was closed.
    */
   public CompletableFuture<Boolean> deliver(DeliverySpec spec, Request request) {
     log.spec(spec);
@@ -147,7 +147,10 @@ public final class Sender implements AutoCloseable {
         body.length() > MAX_DETAIL_LENGTH ? body.substring(0, MAX_DETAIL_LENGTH) + "…" : body);
   }
 
-  /** Returns an exponential backoff with jitter, from half the current maximum to the maximum. */
+  /**
+   * Returns the wait before the next attempt: an exponential backoff, randomly shortened by up to
+   * half.
+   */
   private static Duration backoff(int attempts) {
     long max =
         Math.min(MAX_BACKOFF_MILLIS, MIN_BACKOFF_MILLIS << Math.min(attempts - 1, MAX_DOUBLINGS));

@@ -20,7 +20,7 @@ public final class SenderHistory {
     this.attempts = attempts;
   }
 
-  /** Creates a history. Each identity needs exactly one spec. */
+  /** Creates a history. Each event identity needs exactly one {@link DeliverySpec}. */
   public static SenderHistory of(List<DeliverySpec> specs, List<Attempt> attempts) {
     Map<String, DeliverySpec> byIdentity = new LinkedHashMap<>();
     for (DeliverySpec spec : specs) {

@@ -62,7 +62,10 @@ public final class Traffic implements AutoCloseable {
     producer.start();
   }
 
-  /** Starts, and passes each new value of {@link #finished} to the listener, from any thread. */
+  /**
+   * Starts sending. The listener is called, from any thread, with each new value of {@link
+   * #finished}.
+   */
   public void start(IntConsumer listener) {
     onFinished = listener;
     start();
@@ -79,8 +82,9 @@ public final class Traffic implements AutoCloseable {
   }
 
   /**
-   * Sends the deferred deliveries after all others, and waits for all final responses. After the
-   * timeout it abandons the rest, which takes up to 60 s more.
+   * Sends the deliveries that were deferred to the end, and waits until every delivery has its
+   * final response. After the timeout it abandons the unfinished deliveries, which takes additional
+   * time.
    *
    * @return the number of abandoned deliveries
    */

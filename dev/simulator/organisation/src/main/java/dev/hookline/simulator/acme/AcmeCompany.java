@@ -99,14 +99,13 @@ final class AcmeCompany {
     return practices.isVaried() ? name + "_" + ++branches : name;
   }
 
-  /** Schedules the everyday work of all services. */
   void scheduleWork() {
     services().forEach(service -> scheduleWork(service, start, new ArrayList<>()));
   }
 
   /**
-   * Starts one task at a random time in the next interval, and then schedules the interval after
-   * it. Fixed intervals give every quarter a similar number of tasks.
+   * Schedules one task at a random time within the service's next interval, and repeats this for
+   * each following interval. One task per interval gives every quarter a similar number of tasks.
    */
   private void scheduleWork(AcmeService service, Instant from, List<WorkTopic> unusedTopics) {
     int seconds = (int) (Scheduler.WORKING_WEEK.toSeconds() / service.profile.tasksPerWeek());

@@ -44,9 +44,9 @@ public final class AcmeHistory {
   private static final long SEED = 3;
 
   /**
-   * The date from which all ids are derived, which is the Tuesday of the week in which the demo
-   * first ran. Release 0.1.0 used the Monday, so a Monday marks a history of that release. Such a
-   * history keeps its shorter deployment freeze, so that the demo can continue it.
+   * The date from which all ids are derived: the Tuesday of the week in which the demo first ran.
+   * Hookline 0.1.0 used the Monday instead. If the date is a Monday, the history uses that
+   * version's shorter deployment freeze, so that it matches the webhooks that are already stored.
    */
   private final LocalDate idDay;
 
@@ -92,8 +92,8 @@ public final class AcmeHistory {
   }
 
   /**
-   * Returns whether the demo sends a webhook. Webhooks whose information a later one repeats are
-   * left out to keep the demo fast.
+   * Returns whether the demo needs to send a webhook. To keep the demo fast, it omits those that
+   * add little, such as pushes to feature branches and the starts of CI runs.
    */
   private static boolean isNeeded(Webhook webhook) {
     return switch (webhook.eventType()) {

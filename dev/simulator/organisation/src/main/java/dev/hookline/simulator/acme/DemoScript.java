@@ -13,7 +13,7 @@ final class DemoScript {
 
   /**
    * The week in which the main reviewer of {@code payments} leaves. More than half of the web
-   * page's default period lies after it, so that the median changes.
+   * page's default period lies after that week, so that the slow reviews change the median wait.
    */
   private static final int LAST_WEEK_OF_REVIEWER = AcmeHistory.WEEKS - 11;
 
@@ -131,7 +131,7 @@ final class DemoScript {
         });
   }
 
-  /** Schedules {@link AcmeHistory#TICKET}. */
+  /** Schedules the work on the example ticket, {@link AcmeHistory#TICKET}. */
   private void scheduleExampleTicket() {
     List<AcmeService> services = company.pricingUsers();
     scheduleTicket(

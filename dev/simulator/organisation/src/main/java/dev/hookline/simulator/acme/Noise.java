@@ -28,8 +28,8 @@ final class Noise {
   private final User person;
 
   /**
-   * Creates the noise for one service. Only that service gets additional workflows, because every
-   * webhook makes the demo slower.
+   * Creates the background events for one service. The other services get no additional workflows,
+   * because every webhook makes the demo slower.
    */
   Noise(AcmeService service) {
     this.company = service.company;
@@ -38,7 +38,8 @@ final class Noise {
   }
 
   /**
-   * Schedules the noise. At {@code cleanup}, some epics are closed and a repository is archived.
+   * Schedules the background events. At {@code cleanup}, some epics are closed and a repository is
+   * archived.
    */
   void schedule(Instant start, Instant cleanup) {
     service.ci.onPullRequest =

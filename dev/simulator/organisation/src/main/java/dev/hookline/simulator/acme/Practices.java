@@ -3,8 +3,8 @@ package dev.hookline.simulator.acme;
 /**
  * How the company uses GitHub and Jira.
  *
- * @param isVaried whether it also has drafts, review comments, all merge methods, reopened pull
- *     requests and tickets, builds of main, and a staging environment
+ * @param isVaried whether it also has draft pull requests, review comments, all merge methods,
+ *     reopened pull requests and tickets, builds of {@code main}, and a staging environment
  * @param botShare the share of tasks that Dependabot does, and also the share that agents do
  * @param shareWithoutTicket the share of small tasks that have no ticket
  */

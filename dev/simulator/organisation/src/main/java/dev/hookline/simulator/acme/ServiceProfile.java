@@ -24,8 +24,8 @@ record ServiceProfile(
     List<String> parts) {
 
   /**
-   * Parses a line that lists the record's components in order, such as {@code cart shop sales - go
-   * 2.5 3: list, form}. A dash means no Jira project.
+   * Parses a line that lists the fields of this record in order, such as {@code cart shop sales -
+   * go 2.5 3: list, form}. A dash means no Jira project.
    */
   static ServiceProfile parse(String line) {
     String[] halves = line.split(": ", 2);

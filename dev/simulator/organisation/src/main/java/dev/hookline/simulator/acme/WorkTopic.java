@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * The subject of a piece of simulated work, which provides the titles of its ticket and its pull
  * requests.
  *
- * @param type the ticket's type: Story, Bug or Task
+ * @param type the ticket's type: {@code Story}, {@code Bug} or {@code Task}
  * @param changes the title of each pull request
  * @param part the part of the service that changes
  */

@@ -51,14 +51,14 @@ public final class JiraIssue {
     update(who, at, "issue_generic", List.of(moveTo(to)));
   }
 
-  /** Gives the issue a resolution and the status Done. */
+  /** Gives the issue a resolution and the status {@code Done}. */
   public void resolve(User who, Instant at) {
     resolvedAt = at;
     Json resolution = item("resolution", null, null, RESOLUTION_ID, "Done");
     update(who, at, "issue_generic", List.of(resolution, moveTo(JiraStatus.DONE)));
   }
 
-  /** Clears the resolution, and sets the status To Do. */
+  /** Clears the resolution, and sets the status {@code To Do}. */
   public void reopen(User who, Instant at) {
     resolvedAt = null;
     Json resolution = item("resolution", RESOLUTION_ID, "Done", null, null);

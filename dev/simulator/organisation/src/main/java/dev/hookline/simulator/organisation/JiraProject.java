@@ -22,10 +22,10 @@ public final class JiraProject {
   }
 
   /**
-   * Creates an issue.
+   * Creates an issue with a generated summary and no parent.
    *
-   * @param type such as Bug or Story
-   * @param priority such as High
+   * @param type such as {@code Bug} or {@code Story}
+   * @param priority such as {@code High}
    */
   public JiraIssue issue(
       User reporter, Instant at, String type, String priority, String... labels) {
@@ -33,7 +33,6 @@ public final class JiraProject {
     return titledIssue(reporter, at, summary, type, priority, null, labels);
   }
 
-  /** Creates an issue with this summary. */
   public JiraIssue titledIssue(
       User reporter,
       Instant at,

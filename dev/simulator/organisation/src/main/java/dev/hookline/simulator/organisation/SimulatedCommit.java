@@ -31,7 +31,7 @@ public final class SimulatedCommit {
     lines(10 * files.size(), 2 * files.size());
   }
 
-  /** Sets the message. The default names the first file. */
+  /** Sets the commit message. By default, the message names the first changed file. */
   public SimulatedCommit message(String newMessage) {
     message = newMessage;
     return this;

@@ -3,7 +3,6 @@ package dev.hookline.simulator.organisation;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/** A simulated GitHub issue. */
 public final class SimulatedIssue extends IssueOrPullRequest {
 
   private final @Nullable String type;

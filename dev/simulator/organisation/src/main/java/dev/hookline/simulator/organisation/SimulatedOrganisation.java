@@ -93,8 +93,8 @@ public final class SimulatedOrganisation {
   }
 
   /**
-   * Runs an action whose new objects take their ids from a separate range, so that it does not
-   * shift the ids of any other objects.
+   * Runs an action whose new objects take their ids from a separate range, so that objects created
+   * afterwards get the same ids as they would without the action.
    */
   public void withSpareIds(Runnable action) {
     long lastRegularId = lastId;

@@ -88,7 +88,6 @@ public final class SimulatedPullRequest extends IssueOrPullRequest {
     change(who, at, "review_requested", "requested_reviewer", reviewer.json());
   }
 
-  /** Changes the base branch. */
   public void changeBase(User who, Instant at, String newBase) {
     Json from = Json.of("ref", Json.of("from", base), "sha", Json.of("from", baseSha));
     setBase(newBase);

@@ -118,16 +118,15 @@ public final class SimulatedRepository {
   }
 
   /**
-   * Opens an issue.
+   * Opens an issue with a generated title.
    *
-   * @param type such as Bug; null if the organisation has no issue types
+   * @param type such as {@code Bug}; null if the organisation has no issue types
    */
   public SimulatedIssue issue(User reporter, Instant at, @Nullable String type, String... labels) {
     String title = (type == null ? "Question" : type) + " in " + name;
     return titledIssue(reporter, at, title, type, labels);
   }
 
-  /** Opens an issue with this title. */
   public SimulatedIssue titledIssue(
       User reporter, Instant at, String title, @Nullable String type, String... labels) {
     SimulatedIssue issue = new SimulatedIssue(this, reporter, at, title, type, labels);

@@ -92,7 +92,6 @@ public final class SimulatedWorkflowRun {
       send(at, "queued", null);
     }
 
-    /** Starts the job on a runner. */
     public void start(Instant at) {
       jobStartedAt = at;
       send(at, "in_progress", null);

@@ -40,9 +40,9 @@ record BackupAccess(String location) {
   }
 
   /**
-   * Rewrites the SQL that defines the users, so that the writer's FILE and S3 grants only allow the
-   * reading that is needed to list backups. Unlike a ClickHouse server, the embedded library does
-   * not confine {@code file()} to one directory.
+   * Rewrites the SQL that defines ClickHouse's users, reducing the {@code FILE} and {@code S3}
+   * grants to the read access that listing backups needs. This is necessary because the embedded
+   * engine, unlike a server, does not confine {@code file()} to one directory.
    */
   String restrictGrants(String users) {
     return users.replaceAll(

@@ -11,6 +11,6 @@ public interface ClickHouseServer extends Server {
   /** A user who can run the migrations. */
   String user();
 
-  /** The user's password. */
+  /** The password of {@link #user()}. */
   String password();
 }

@@ -18,8 +18,8 @@ final class DerivedTableCleanup {
 
   /**
    * Deletes the inner tables of the database's materialized views, and any empty metadata files.
-   * The views themselves are kept, so the status reports their failed refreshes until the next
-   * migration creates them again.
+   * The views themselves are kept, so {@code hookline status} reports their failed refreshes until
+   * the next migration creates them again.
    *
    * @param data the directory of a stopped engine
    * @return whether anything was deleted

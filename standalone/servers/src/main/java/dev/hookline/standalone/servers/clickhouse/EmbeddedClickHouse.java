@@ -103,8 +103,8 @@ public final class EmbeddedClickHouse extends ProcessService implements ClickHou
 
   /**
    * Starts ClickHouse on a free port for tests and benchmarks, which create databases of their own.
-   * The writer has all privileges, and the other users' grants apply to every database, which means
-   * that the analyst can read payloads here. Inserts are not synced to the disk.
+   * The writer has all privileges, and the other users' grants apply to every database. Unlike in a
+   * stack, the analyst can read payloads, and inserts are not synced to disk.
    *
    * @param directory holds the data and the log; created if missing
    */

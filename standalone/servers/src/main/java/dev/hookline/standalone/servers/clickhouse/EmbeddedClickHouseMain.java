@@ -30,8 +30,8 @@ public final class EmbeddedClickHouseMain {
   private static final int O_NOCTTY = 0x100;
 
   /**
-   * Makes new files readable only by their owner, because the backup directory may be accessible to
-   * other users.
+   * The umask that makes new files accessible only to their owner. It protects backups, whose
+   * directory other users may be able to read.
    */
   private static final int UMASK = 0b000_111_111;
 
@@ -146,8 +146,8 @@ public final class EmbeddedClickHouseMain {
   }
 
   /**
-   * Creates the thread pool that BACKUP TO S3 needs. Only the library's {@code chdb_connect}
-   * creates it.
+   * Opens and closes a connection with {@code chdb_connect}, because only that call creates the
+   * thread pool that {@code BACKUP TO S3} needs.
    */
   private static void createBackupThreadPool(NativeLibrary chdb, Path scratch) {
     String[] arguments = {"clickhouse", "--path=" + scratch};

@@ -12,7 +12,8 @@ import java.util.regex.Pattern;
 
 /**
  * Converts the migrations that define the users to {@code users.xml}, because the embedded engine
- * cannot run CREATE USER. SQL that it cannot convert is an error, so no restriction gets lost.
+ * cannot run CREATE USER. SQL that it cannot convert is an error, so that no restriction of a user
+ * is silently dropped.
  */
 final class UsersXml {
   static final List<Password> USERS =

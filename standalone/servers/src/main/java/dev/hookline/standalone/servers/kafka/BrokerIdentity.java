@@ -16,7 +16,10 @@ record BrokerIdentity(String brokerName, int node, Map<Integer, String> controll
     return new BrokerIdentity("kafka", 1, Map.of());
   }
 
-  /** Returns the values for the placeholders in server.properties, given the controller quorum. */
+  /**
+   * Returns the values for the placeholders in {@code server.properties}. {@code voters} maps each
+   * controller's node id to its address.
+   */
   Map<String, Object> settings(Map<Integer, String> voters) {
     int members = voters.size();
     return Map.of(

@@ -103,9 +103,7 @@ public final class KafkaBroker extends ProcessService {
         START_TIMEOUT);
   }
 
-  /**
-   * Formats the broker's storage unless that has been done before. {@link #launch()} also calls it.
-   */
+  /** Formats the broker's storage directory, unless it is already formatted. */
   void formatIfNew() {
     if (Files.exists(logDirs.resolve("meta.properties"))) {
       return;

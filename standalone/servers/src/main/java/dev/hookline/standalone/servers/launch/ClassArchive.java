@@ -26,8 +26,8 @@ import java.util.stream.Stream;
  */
 final class ClassArchive {
   /**
-   * How long after the first start new processes still record their classes. By then the first
-   * processes have loaded most of theirs.
+   * How long after the first process has started new processes still record their classes, rather
+   * than build the archive. By then the first processes have loaded most of their classes.
    */
   private static final Duration RECORDING = Duration.ofSeconds(20);
 
@@ -36,8 +36,9 @@ final class ClassArchive {
   private ClassArchive() {}
 
   /**
-   * Returns the JVM options with which the next process on these jars records its classes or uses
-   * the archive. Returns none unless {@code HOOKLINE_CLASS_ARCHIVES} is set.
+   * Returns the JVM options for a process that runs on the jars in {@code lib}. They make it either
+   * record the classes that it loads or use the finished archive. The list is empty if {@code
+   * HOOKLINE_CLASS_ARCHIVES} is not set.
    */
   static List<String> options(Path lib) {
     String archives = System.getenv().getOrDefault("HOOKLINE_CLASS_ARCHIVES", "");
@@ -68,7 +69,7 @@ final class ClassArchive {
 
   /**
    * Returns an archive name that depends on the Java version and the jars, because an archive is
-   * valid only for the ones that it was built from.
+   * valid only for the JVM and the jars that it was built from.
    */
   private static String name(Path lib) throws IOException {
     StringBuilder inputs = new StringBuilder(Runtime.version().toString());

@@ -149,8 +149,8 @@ public record NpmPackage(String name, String version, String integrity, String p
   }
 
   /**
-   * Returns the package's directory in the cache. The name includes part of the checksum, so that
-   * different content never shares a directory.
+   * Returns the package's directory in the cache. The name includes part of the package's {@code
+   * integrity} hash, so that different content never shares a directory.
    */
   private Path directory(Path cache) {
     String plainName = name.replace("@", "").replace('/', '-');

@@ -5,7 +5,6 @@ import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
-/** Waits for a condition, up to a timeout. */
 public final class BoundedWait {
   private static final long STEP_NANOS = Duration.ofMillis(50).toNanos();
 

@@ -28,7 +28,6 @@ public final class ChildProcess implements AutoCloseable {
   private static final Duration KILL_TIMEOUT = Duration.ofMinutes(2);
   private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
-  /** The signals that this class sends. */
   public enum Signal {
     TERM,
     KILL,

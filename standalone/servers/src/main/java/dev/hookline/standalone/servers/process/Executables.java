@@ -7,7 +7,6 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Finds programs on the PATH. */
 public final class Executables {
   private Executables() {}
 

@@ -43,8 +43,9 @@ public final class Jvm {
   }
 
   /**
-   * Returns the JVM options that all of the stack's processes share. {@code HOOKLINE_JVM_OPTIONS},
-   * which the launcher script sets for {@code up}, replaces the options for a fast start.
+   * Returns the JVM options that all of the stack's processes share. If {@code
+   * HOOKLINE_JVM_OPTIONS} is set, as the launcher script does for {@code up}, its options replace
+   * {@link #QUICK_START}.
    */
   public static List<String> options() {
     List<String> options =

@@ -38,9 +38,9 @@ final class LogExcerpt {
   }
 
   /**
-   * Returns the line of a log excerpt that best explains a failure. That is the last message that
-   * begins with {@code cannot start: }, or else the last line that is not part of a stack trace.
-   * The job uses that prefix because Flink logs its shutdown after the actual error.
+   * Returns the line of a log excerpt that best explains a failure. It prefers the last message
+   * that begins with {@code cannot start: }, which is how the job marks its error among Flink's
+   * shutdown messages. Without one, it returns the last line that is not a stack frame.
    */
   static Optional<String> explanation(String excerpt) {
     Matcher marked = Pattern.compile("cannot start: .*").matcher(excerpt);

@@ -19,8 +19,8 @@ public abstract class ProcessGroup implements ManagedService {
   protected abstract void prepare();
 
   /**
-   * Starts all processes and then waits for them, because no process becomes ready without the
-   * others.
+   * Starts all processes before it waits for any of them to be ready, because no process becomes
+   * ready without the others.
    */
   protected final void begin() {
     prepare();
@@ -68,7 +68,7 @@ public abstract class ProcessGroup implements ManagedService {
     begin();
   }
 
-  /** Sends SIGTERM to all processes before it waits for one. */
+  /** Sends SIGTERM to all processes first, and then waits for each to exit. */
   @Override
   public final void close() {
     members().forEach(ProcessService::terminate);
