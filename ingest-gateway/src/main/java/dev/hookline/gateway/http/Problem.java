@@ -49,11 +49,10 @@ enum Problem {
     return name;
   }
 
-  /** Returns whether only a delivery with a valid signature can get this problem. */
+  /** Returns whether this problem occurs only after the signature has been verified. */
   boolean followsValidSignature() {
     return switch (this) {
       case MALFORMED_BODY,
-          UNIDENTIFIED,
           INVALID_REPORT,
           UNSUPPORTED_MEDIA_TYPE,
           RATE_LIMITED,

@@ -66,6 +66,18 @@ class InvalidDeliveryIT extends RunningGateway {
   }
 
   @Test
+  void closesTheConnectionAfterAnUnsignedRequestWithGiteasHeader() throws Exception {
+    try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), gateway.port())) {
+      String request =
+          "POST /webhooks/github/nobody HTTP/1.1\r\nHost: x\r\nX-Gitea-Event: push\r\nContent-Length: 0\r\n\r\n";
+      socket.getOutputStream().write(raw(request));
+      assertThat(new String(socket.getInputStream().readAllBytes(), UTF_8))
+          .startsWith("HTTP/1.1 400")
+          .contains("Connection: close");
+    }
+  }
+
+  @Test
   void returns404ForAnUnknownOrganisationSourceOrPath() {
     assertProblem(
         sender.github("push", BODY).to("/webhooks/github/nobody").send(), 404, "hookline connect");
