@@ -474,7 +474,8 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-enforcer-plugin</artifactId>
-            <version>3.7.0</version>
+            <!-- 3.7 warns in every module that the rule for imports uses a deprecated API. -->
+            <version>3.5.0</version>
             <executions>
               <execution>
                 <id>enforce</id>
