@@ -145,8 +145,8 @@ public final class ChaosMain implements Callable<Integer> {
   }
 
   /**
-   * Runs this command again in a new JVM with its own network namespace, where it may create hosts,
-   * and returns that JVM's exit code.
+   * Runs this command again in a new JVM with its own network namespace, where it may create
+   * simulated hosts, and returns that JVM's exit code.
    */
   private int runInPrivateNetwork() throws IOException, InterruptedException {
     List<String> arguments = spec.commandLine().getParseResult().originalArgs();

@@ -23,7 +23,10 @@ public record Schema(String name, List<Migration> migrations, List<View> views) 
   /** The release that an older database or backup must be upgraded to first. */
   public static final String OLDEST_RELEASE = "0.5.0 (commit f304bc79)";
 
-  /** The first version of the pipeline's baseline. A log that began before it keeps lower ones. */
+  /**
+   * The first version of the pipeline's baseline, which replaces the older migrations. The
+   * migration log of a database that was created before the baseline also has lower versions.
+   */
   public static final int BASELINE = 101;
 
   /** The last migration that {@link #OLDEST_RELEASE} applies on every server. */

@@ -6,7 +6,10 @@ import org.rocksdb.ColumnFamilyOptions;
 import org.rocksdb.CompactionOptionsUniversal;
 import org.rocksdb.DBOptions;
 
-/** Sets the RocksDB limits for which Flink has no configuration option. */
+/**
+ * Sets the RocksDB limits that cannot be set in Flink's configuration, such as the maximum size of
+ * the MANIFEST file.
+ */
 public final class RocksDbLimits implements RocksDBOptionsFactory {
   private static final long serialVersionUID = 1L;
 
@@ -14,9 +17,9 @@ public final class RocksDbLimits implements RocksDBOptionsFactory {
    * The size at which RocksDB starts a new MANIFEST file. The MANIFEST grows with every flush, and
    * every checkpoint copies all of it, so the default of 1 GiB is far too large.
    *
-   * <p>A new MANIFEST takes about 180 bytes per SST file, so with more than 180 files RocksDB
-   * rewrites it at every flush. That is acceptable, because every checkpoint copies the same number
-   * of bytes anyway.
+   * <p>A new MANIFEST takes about 180 bytes per SST file. With more than about 180 files, it
+   * exceeds this limit from the start, so RocksDB rewrites it at every flush. That is acceptable,
+   * because every checkpoint copies the whole MANIFEST anyway.
    */
   private static final long MAX_MANIFEST_BYTES = 32 * 1024;
 

@@ -13,10 +13,10 @@ import java.util.Optional;
  * An injected loss of a component's data, after which Hookline's recovery has run.
  *
  * @param written the identity of each event and each reject that ClickHouse had before the loss
- * @param lostAt when the component was killed
+ * @param lostAt when the component's data was deleted or damaged
  * @param recoveredAt when the recovery ended
- * @param missing the period in which the recovery reported that events may be missing; empty unless
- *     Kafka was lost
+ * @param missing the period whose events may be missing, according to the recovery's report; empty
+ *     unless Kafka's data was lost
  * @param auditFindings the problems that the recovery's own audit found; empty if it passed
  */
 public record DataLoss(

@@ -33,8 +33,8 @@ public final class PaymentsAgree {
   private PaymentsAgree() {}
 
   /**
-   * Reads the rollup and the current-state table, and compares them with what was sent. The worker
-   * must have caught up.
+   * Reads the rollup and the current-state table, and compares them with what was sent. Call it
+   * only after the worker has caught up with the job.
    */
   public static List<Violation> check(ClickHouseClient reader, Observations observed) {
     Map<String, Long> receipts = new HashMap<>();

@@ -18,9 +18,9 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Runs a JVM in a network namespace of its own, in which it may create {@link Hosts}. The namespace
- * has no connection to the machine's network and no name, so the kernel removes it with its last
- * process.
+ * Runs a JVM in a network namespace of its own, in which it may create {@linkplain Hosts simulated
+ * hosts}. The namespace has no connection to the machine's network and no name, so the kernel
+ * removes it with its last process.
  */
 public final class PrivateNetwork {
 
@@ -64,7 +64,7 @@ public final class PrivateNetwork {
    * path. The stack's programs are downloaded first, because the new JVM has no network access. The
    * new JVM is killed when the thread that started it ends.
    *
-   * @throws StandaloneException if this machine cannot run hosts, or a download fails
+   * @throws StandaloneException if this machine cannot run simulated hosts, or a download fails
    */
   public static List<String> command(
       Class<?> main, List<String> arguments, Consumer<String> progress) {

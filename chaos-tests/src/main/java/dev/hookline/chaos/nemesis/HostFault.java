@@ -10,8 +10,8 @@ import java.util.Locale;
 import java.util.Set;
 
 /**
- * The kinds of fault that need several hosts. chaos-tests/README.md#faults-on-hosts describes each
- * one and the proof of its effect.
+ * The kinds of fault that need several simulated hosts. chaos-tests/README.md#faults-on-hosts
+ * describes each one and the proof of its effect.
  */
 public enum HostFault implements FaultKind {
   PARTITION_LEADER(KAFKA),

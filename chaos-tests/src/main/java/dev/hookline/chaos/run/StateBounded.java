@@ -42,7 +42,7 @@ final class StateBounded {
 
   /**
    * Returns a violation for each size above its limit. The limits for the checkpoint and for Redis
-   * grow with the number of events. The job must have caught up.
+   * grow with the number of events. Call it only after the job has caught up with Kafka.
    */
   static List<Violation> check(MonitoredStack monitored, long events) throws IOException {
     List<Violation> violations = new ArrayList<>();

@@ -36,7 +36,8 @@ final class TypedRowsAgree {
 
   /**
    * Compares the typed table and its aggregates with what was sent, and retries until they agree or
-   * the timeout passes, because the worker fills them asynchronously. The job must have caught up.
+   * the timeout passes, because the worker fills them asynchronously. Call it only after the job
+   * has caught up with Kafka.
    */
   static List<Violation> check(ClickHouseClient reader, Observations observed, Duration timeout)
       throws InterruptedException {

@@ -261,7 +261,7 @@ public final class ChaosStack implements AutoCloseable {
     return hosts == null || !hosts.isIsolatedFor(gateway(gateway).name(), HEALTH_CHECK_DELAY);
   }
 
-  /** Returns whether each process has a host of its own. */
+  /** Returns whether each process has its own simulated host. */
   public boolean hasHosts() {
     return plan.hosts();
   }

@@ -10,7 +10,7 @@ import java.nio.file.Path;
  * @param directory holds data, logs and ports
  * @param brokers 1, behind a proxy, or 3, without a proxy
  * @param smallDisk whether ClickHouse's data is on a {@link SmallDisk}
- * @param hosts whether each process has a host of its own, which needs 3 brokers
+ * @param hosts whether each process has its own simulated host, which needs 3 brokers
  */
 public record StackPlan(
     Path dist, Path root, Path directory, int brokers, boolean smallDisk, boolean hosts) {

@@ -18,7 +18,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the tables and views that the checkers need. The job must have caught up. */
+/**
+ * Reads the tables and views that the checkers need. Call it only after the job has caught up with
+ * Kafka.
+ */
 public final class TablesReader {
 
   private static final List<String> AMOUNTS =

@@ -59,7 +59,7 @@ class ConnectSenderCommand extends ConnectSecretCommand {
   }
 
   /**
-   * Adds a {@code connect} subcommand for Standard Webhooks and for each built-in custom source,
+   * Adds a {@code connect} subcommand for Standard Webhooks and for each shipped custom source,
    * such as Stripe. The help mentions these subcommands only in its footer.
    */
   static void addAll(CommandLine connect, CliContext context) {

@@ -238,8 +238,9 @@ public record Installation(
   }
 
   /**
-   * Creates and updates the user's tables from their definition files, and waits up to 30 s for the
-   * first rows of each table. Does nothing if the migration user's password is not set.
+   * Creates and updates the user's tables from their definition files. For each derived table that
+   * it creates or replaces, it waits up to 30 s for the first refresh. Does nothing if the
+   * migration user's password is not set.
    *
    * @return false if an error was reported
    */

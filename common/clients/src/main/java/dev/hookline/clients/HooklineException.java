@@ -9,7 +9,6 @@ public class HooklineException extends RuntimeException {
 
   private final int exitCode;
 
-  /** Creates an exception that ends a command with the given {@link ExitCode}. */
   protected HooklineException(int exitCode, String message, @Nullable Throwable cause) {
     super(message, cause);
     this.exitCode = exitCode;

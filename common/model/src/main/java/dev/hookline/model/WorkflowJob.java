@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * @param runId run that it belongs to
  * @param attempt attempt of the run
  * @param id the provider's id
- * @param status such as {@code queued}, {@code in_progress} or {@code completed}
+ * @param status such as {@code queued} or {@code in_progress}
  * @param conclusion such as {@code success} or {@code failure}; empty until it is completed
  * @param createdAt when it was created; GitLab creates the jobs of all stages at once
  * @param startedAt when a runner started it

@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param rule the name of the alert rule; empty for an event of the gateway
  * @param subject what the message is about; it is also the record's key if the destination is Kafka
  * @param orderKey messages with the same key are sent one at a time, in order; null for any order
- * @param resolves whether it says that the alert of earlier messages with the same {@code orderKey}
- *     has ended
+ * @param resolves whether this message reports the end of an alert, which earlier messages with the
+ *     same {@code orderKey} raised
  * @param text a human-readable summary
  * @param headers the headers of the Kafka record or HTTP request
  * @param causedAt the time of what the message reports, such as an event; null if unknown

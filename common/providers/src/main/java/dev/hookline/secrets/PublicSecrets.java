@@ -21,8 +21,8 @@ public final class PublicSecrets {
   }
 
   /**
-   * Returns whether a secret belongs to the demo, either as a public secret or as its private
-   * replacement.
+   * Returns whether a secret is one of the demo's publicly known secrets, or the private secret
+   * that replaces them.
    */
   public static boolean isOfDemo(WebhookSecret secret) {
     return contains(secret) || secret.name().equals(Optional.of(ConnectedSecrets.DEMO_NAME));

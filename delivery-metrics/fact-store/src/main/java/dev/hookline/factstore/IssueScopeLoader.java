@@ -36,7 +36,11 @@ final class IssueScopeLoader {
 
   private IssueScopeLoader() {}
 
-  /** Loads the issues of the given scopes that match {@code issueIds}, with their transitions. */
+  /**
+   * Loads the issues in the given scopes, with their transitions.
+   *
+   * @param issueIds an SQL condition that selects which of these issues to load
+   */
   static Map<Scope, Project> load(ObjectReader reader, List<Scope> scopes, Sql issueIds) {
     Sql condition =
         Conditions.and(

@@ -37,7 +37,7 @@ final class ServiceLinks {
 
   /**
    * The dataflow key for the list of services, on which every lookup depends. All other keys are
-   * change indexes.
+   * {@link Change#index change indexes}.
    */
   private static final String SERVICES = "services";
 

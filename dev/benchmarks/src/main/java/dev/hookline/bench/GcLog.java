@@ -28,8 +28,9 @@ public record GcLog(Path file) {
   }
 
   /**
-   * Returns the largest heap use after a collection, in MiB; empty if there was none. It is an
-   * upper bound on the live data, because a young collection leaves garbage in the old generation.
+   * Returns the most heap that was still in use after any garbage collection, in MiB, or empty if
+   * no collection was logged. This is only an upper bound on the live data, because a young
+   * collection leaves garbage in the old generation.
    */
   public OptionalLong peakMebibytes() throws IOException {
     return HEAP_AFTER

@@ -28,7 +28,6 @@ public class BootstrapOperator<K, I, O, F extends KeyedProcessFunction<K, I, O> 
   private final StoredState stored;
   private transient boolean restored;
 
-  /** Creates the operator. */
   public BootstrapOperator(F function, StoredState stored) {
     super(function);
     this.function = function;

@@ -30,7 +30,6 @@ public final class HourlyMetricsOperator
 
   private record Timer(Object key, long time) {}
 
-  /** Creates the operator. */
   public HourlyMetricsOperator(HourlyMetrics function, StoredState stored) {
     super(function, stored);
   }

@@ -67,7 +67,6 @@ public final class WebhookSource
     this.consumer = consumer;
   }
 
-  /** Creates the source. */
   public static WebhookSource of(JobConfig.Kafka settings) {
     Properties consumer = new Properties();
     settings.clientProperties().properties().forEach((key, value) -> set(consumer, key, value));

@@ -93,7 +93,11 @@ final class BatchSplitter {
     }
   }
 
-  /** Reads a top-level value. If it does not contain the path, the whole value is one element. */
+  /**
+   * Adds the elements that the path selects in a top-level JSON value. If the value does not
+   * contain the path, it is itself added as one element. Each item of a top-level array is treated
+   * as a top-level value.
+   */
   private void readTopLevel() throws IOException, RefusedDeliveryException {
     int start = tokenStart();
     if (parser.hasToken(JsonToken.START_ARRAY)) {

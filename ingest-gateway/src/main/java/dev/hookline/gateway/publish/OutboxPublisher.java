@@ -136,7 +136,10 @@ public final class OutboxPublisher implements EventPublisher {
     outbox.insert(messages);
   }
 
-  /** Closes the outbox without flushing, because every request has been answered by now. */
+  /**
+   * Stops the writer thread and closes the outbox, ignoring the timeout. Queued records are
+   * dropped, which is safe because the gateway accepts a delivery only after its record is stored.
+   */
   @Override
   public void close(Duration timeout) {
     writer.interrupt();

@@ -1,4 +1,4 @@
-/** Publishes records to Kafka and reports the outcome. */
+/** Publishes records to Kafka, or to the outbox as a fallback, and reports the outcome. */
 @NullMarked
 package dev.hookline.gateway.publish;
 

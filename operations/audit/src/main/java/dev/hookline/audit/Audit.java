@@ -385,7 +385,7 @@ public final class Audit {
         .anyMatch(range -> now.ranges().get(range.getKey()).to() > range.getValue().to());
   }
 
-  /** Returns the row counts as text, without the hourly windows if new events are arriving. */
+  /** Formats the row counts. Omits the count of hourly windows if Kafka has newer records. */
   private String counts(WebhookLog log, OffsetRanges offsets, AuditQueries queries) {
     boolean live = hasGrown(log, offsets);
     Counts counts = clickHouse.one(queries.counts(), Counts.class);

@@ -89,7 +89,10 @@ public final class AuditComparison implements AutoCloseable {
     }
   }
 
-  /** Creates a comparison that ignores rows outside these offsets. */
+  /**
+   * Creates a comparison of the records at these offsets. A row at another offset still counts if
+   * it is passed to {@link #rowOutsideRange} or {@link #rowAtUnknownOffset}.
+   */
   public AuditComparison(OffsetRanges offsets) {
     this.offsets = offsets;
   }

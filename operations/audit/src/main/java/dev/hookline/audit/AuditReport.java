@@ -188,11 +188,11 @@ public record AuditReport(
   }
 
   public enum Verdict {
-    /** The job caught up, and nothing differs. */
+    /** The job caught up and nothing differs. Only a continuous audit can pass without records. */
     PASSED,
-    /** The job did not catch up in time, or something differs. */
+    /** The job did not catch up in time, or {@link AuditReport#failedFields} is not empty. */
     FAILED,
-    /** There was nothing to compare, so the audit proves nothing. */
+    /** A manual audit had no records to compare and found no difference, so it proves nothing. */
     NOTHING_COMPARED
   }
 

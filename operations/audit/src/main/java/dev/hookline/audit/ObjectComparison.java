@@ -147,8 +147,9 @@ public final class ObjectComparison implements AutoCloseable {
   }
 
   /**
-   * Returns an SQL condition for the rows that belong to an audited event. It selects by identity
-   * rather than by offset, so that {@code FINAL} also sees duplicates at other offsets.
+   * Returns an SQL condition for the rows that belong to an audited event. In a full audit, that is
+   * every row. A partial audit selects the rows by their event's identity, because a filter on
+   * offsets would hide a duplicate at another offset from {@code FINAL}.
    *
    * @param page an SQL condition for the batch of events that is being read
    */
@@ -287,8 +288,9 @@ public final class ObjectComparison implements AutoCloseable {
   }
 
   /**
-   * The comparison of one object table. A partial audit reads only the rows of the audited events,
-   * so this class looks up objects that seem to be missing by key, in batches.
+   * Compares one object table. A partial audit reads only the rows of the audited events, so an
+   * object can seem to be missing although another event has stored it. Before reporting such
+   * objects, this class looks them up by key, in batches.
    */
   private final class TableComparison {
     final ObjectTable table;

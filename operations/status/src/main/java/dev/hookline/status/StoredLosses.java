@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The stored rows that have vanished from ClickHouse, as the audit last found them. A loss counts
- * as open until an operator repairs or accepts it.
+ * Describes the rows that ClickHouse once stored but no longer has, according to the latest audit.
+ * A loss is open until an operator repairs or accepts it.
  *
  * @param events the number of events whose loss is open
  * @param partitions the ids of their partitions of {@code normalized_events}, in ascending order

@@ -19,8 +19,9 @@ public final class CustomSources {
   public static final String PREFIX = "custom-";
 
   /**
-   * The value stored as the delivery id if an event in a batch lacks its configured id field, and
-   * is identified by a hash instead. All other events of a custom source have an empty delivery id.
+   * A marker that is stored as the delivery id of an event in a batch whose configured id field is
+   * missing or invalid. Such an event is identified by a hash instead. All other events of a custom
+   * source have an empty delivery id.
    */
   public static final String MISSING_ID = "missing-id";
 
@@ -38,7 +39,7 @@ public final class CustomSources {
 
   /**
    * Returns the description to use for a custom source. That is {@code written}, the user's own,
-   * unless it sets only {@code redact}. In that case it is the built-in description of the same
+   * unless it sets only {@code redact}. In that case it is the shipped description of the same
    * source, with the user's {@code redact} list.
    *
    * @throws SettingException if the result would be incomplete or invalid

@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
  * Selector selectors}.
  *
  * @param signature where the request carries the HMAC, or {@code token} if the sender sends the
- *     secret itself. Empty if this description only adds {@code redact} to a built-in one; see
+ *     secret itself. Empty if this description only adds {@code redact} to a shipped one; see
  *     {@link CustomSources#resolve}.
  * @param signed the signed text, with the placeholders {@code {body}}, {@code {timestamp}} and
  *     {@code {id}}

@@ -22,7 +22,8 @@ public final class GitHubEntities {
   static final String RUN_ATTEMPT = "workflow_run.run_attempt";
 
   /**
-   * The entity rule for each event type. Types that are not listed have no entity with a numeric
+   * Maps each event type to the kind of entity that it is about, such as an issue, and to the
+   * payload field with that entity's id. Types that are not listed have no entity with a numeric
    * id.
    */
   public static final EntityTable TABLE =

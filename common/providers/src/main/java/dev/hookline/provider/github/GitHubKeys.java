@@ -40,8 +40,9 @@ public final class GitHubKeys {
   }
 
   /**
-   * Returns the payload paths that {@link #read} needs for an event type. The paths of a push and
-   * of a workflow run's attempt number are omitted, because other readers already request them.
+   * Returns the payload paths that {@link #read} needs for an event type. It leaves out the paths
+   * that are read anyway: those that {@link PushReader} needs for a push, and the attempt number of
+   * a workflow run, which {@link GitHubEntities} needs.
    */
   static List<String> paths(String eventType) {
     List<String> paths = new ArrayList<>(IDS.getOrDefault(eventType, List.of()));

@@ -18,7 +18,8 @@ public final class JiraEntities {
   static final String COMMENT_SELF = "comment.self";
 
   /**
-   * The entity rule for each event type. Types that are not listed have no entity with a numeric
+   * Maps each event type to the kind of entity that it is about, such as an issue, and to the
+   * payload field with that entity's id. Types that are not listed have no entity with a numeric
    * id.
    */
   public static final EntityTable TABLE =

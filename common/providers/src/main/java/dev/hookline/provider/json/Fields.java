@@ -136,8 +136,8 @@ public final class Fields {
   }
 
   /**
-   * Passes each string and non-negative integer of the array at this path to {@code action},
-   * however long the array is.
+   * Passes each string and non-negative number of the array at this path to {@code action}, however
+   * long the array is. Each is truncated to about {@link FieldReader#MAX_VALUE_BYTES} bytes.
    */
   public void forEachString(String array, Consumer<String> action) {
     RawJson raw = rawValues.get(absolute(array));
@@ -147,8 +147,8 @@ public final class Fields {
   }
 
   /**
-   * Returns the strings and non-negative integers of an array, up to {@link Limits#MAX_LIST_SIZE}
-   * of them.
+   * Returns the first {@link Limits#MAX_LIST_SIZE} strings and non-negative numbers of an array,
+   * each truncated as in {@link #forEachString}.
    */
   public List<String> strings(String array) {
     List<String> strings = new ArrayList<>();

@@ -82,8 +82,8 @@ public final class PathTree {
   }
 
   /**
-   * Selects an array of objects for reading, and returns this tree. Only elements that pass the
-   * filter are kept, so the array may have any length.
+   * Selects an array of objects for reading, and returns this tree. The array may have any length,
+   * but only the first {@link Fields#MAX_ELEMENTS} elements that pass the filter are kept.
    *
    * @param paths the paths to read, relative to each element
    */

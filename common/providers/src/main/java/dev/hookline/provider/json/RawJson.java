@@ -31,7 +31,9 @@ record RawJson(byte[] json, int start) {
     return endOfValue(start);
   }
 
-  /** Visits the array's strings and non-negative integers, each truncated to {@code maxBytes}. */
+  /**
+   * Visits the array's strings and non-negative numbers, each truncated to about {@code maxBytes}.
+   */
   void forEachString(int maxBytes, Consumer<String> action) {
     int i = start + 1;
     while (json[i] != ']') {

@@ -114,7 +114,8 @@ public final class ImportGitCommand extends JsonCommand {
 
   /**
    * Sends the clone's commits and tags that the installation does not have yet, and prints a
-   * summary.
+   * summary. It then repeats earlier erasures on the imported rows, because the clone still
+   * contains the erased names.
    */
   public static GitImport.Result importInto(
       Installation installation, CliContext context, GitClone git, String org, Terminal terminal)

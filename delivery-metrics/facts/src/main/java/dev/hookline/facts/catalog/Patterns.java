@@ -50,7 +50,10 @@ public record Patterns(List<Glob> listed, List<Glob> defaults) {
     return listed.isEmpty() && defaults.isEmpty();
   }
 
-  /** Returns whether a name matches a pattern, and the first such pattern is not an exclusion. */
+  /**
+   * Returns whether a name is included. The first pattern that matches it decides, so the result is
+   * false if that pattern is an exclusion, or if no pattern matches.
+   */
   public boolean matches(String name) {
     return matchesAny(List.of(name));
   }

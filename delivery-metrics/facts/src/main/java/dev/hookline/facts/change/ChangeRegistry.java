@@ -31,7 +31,10 @@ public final class ChangeRegistry {
   private final PathIndex pathIndex = new PathIndex();
   private final CherryPickFinder copies;
 
-  /** Maps each commit to the indexes of the changes that are deployed when that commit is. */
+  /**
+   * Maps each commit to the {@link Change#index indexes} of the changes that are deployed when that
+   * commit is.
+   */
   private final IntLists delivered = new IntLists();
 
   public ChangeRegistry(History history) {
@@ -74,18 +77,18 @@ public final class ChangeRegistry {
   }
 
   /**
-   * Visits the indexes of the changes that count as deployed when a commit is deployed. These are
-   * the changes whose merge commit, final head commit or cherry-pick it is.
+   * Visits the {@link Change#index indexes} of the changes that count as deployed when a commit is
+   * deployed. These are the changes whose merge commit, final head commit or cherry-pick it is.
    */
   public void visitDeliveredBy(int commitIndex, IntConsumer visitor) {
     delivered.forEach(commitIndex, visitor);
   }
 
   /**
-   * Returns the indexes of the changes that touch any of the given directories, which must end in a
-   * slash. An empty list selects all changes, and a change whose files are unknown touches every
-   * directory. The {@code Dataflow} does not track this lookup, so it does not rerun the caller
-   * when the result changes.
+   * Returns the {@link Change#index indexes} of the changes that touch any of the given
+   * directories, which must end in a slash. An empty list selects all changes, and a change whose
+   * files are unknown touches every directory. The {@code Dataflow} does not track this lookup, so
+   * it does not rerun the caller when the result changes.
    */
   public BitSet touching(List<String> directories) {
     BitSet found = new BitSet();

@@ -26,8 +26,10 @@ import java.util.stream.Stream;
  * also a copy if an earlier commit on another branch has the same author, author date and subject,
  * all of which a cherry-pick preserves.
  *
- * <p>A pull request is a copy if the same branch and head commit were also merged into another base
- * branch.
+ * <p>If the same branch and head commit were merged into several base branches, the pull request
+ * into the default branch is the original, or else the earliest one, and those into other branches
+ * are copies. A pull request is also a copy if its merge commit, or each of its own commits, copies
+ * a change on another branch.
  */
 final class CherryPickFinder {
 

@@ -10,7 +10,10 @@ import java.util.TreeMap;
 /** Finds the changes that touch a directory, without scanning all changes. */
 final class PathIndex {
 
-  /** A growable list of change indexes. It avoids boxing, because every update reads all lists. */
+  /**
+   * A growable list of {@link Change#index change indexes}. It avoids boxing, because every update
+   * reads all lists.
+   */
   private static final class Indexes {
     int[] values = new int[1];
     int size;

@@ -26,10 +26,13 @@ final class ChangeLinker {
 
   final Map<Change, DeploymentLink> links = new HashMap<>();
 
-  /** The indexes of the changes that are linked to a deployment. */
+  /** The {@link Change#index indexes} of the changes that are linked to a deployment. */
   final BitSet linked = new BitSet();
 
-  /** The indexes of all changes found in deployed commits, including those of other services. */
+  /**
+   * The {@link Change#index indexes} of all changes found in deployed commits, including those of
+   * other services.
+   */
   final BitSet met = new BitSet();
 
   /** The branches that the deployed changes were merged into. */

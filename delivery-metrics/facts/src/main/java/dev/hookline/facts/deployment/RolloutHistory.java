@@ -23,8 +23,8 @@ public final class RolloutHistory {
   public record Success(Deployment deployment, String key, Rollout rollout) {}
 
   /**
-   * The indexes of the changes that are live. {@code certain} is the subset that does not depend on
-   * a guess.
+   * The {@link Change#index indexes} of the changes that are live. {@code certain} is the subset
+   * that does not depend on a guess.
    */
   public record LiveChanges(BitSet certain, BitSet all) {}
 
@@ -112,9 +112,9 @@ public final class RolloutHistory {
   }
 
   /**
-   * Returns the indexes of the changes that the current deployment of a production environment
-   * contains. A change stops being live after a rollback, or when a diverged branch without it is
-   * deployed.
+   * Returns the {@link Change#index indexes} of the changes that the current deployment of a
+   * production environment contains. A change stops being live after a rollback, or when a diverged
+   * branch without it is deployed.
    */
   public LiveChanges liveChanges() {
     return liveChanges;

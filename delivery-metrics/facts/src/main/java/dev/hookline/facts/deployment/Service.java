@@ -142,7 +142,10 @@ public final class Service {
     return path.startsWith(directory) || (isDirectory && directory.startsWith(path));
   }
 
-  /** Returns a new set with the indexes of the changes that belong to this service. */
+  /**
+   * Returns a new set with the {@link Change#index indexes} of the changes that belong to this
+   * service.
+   */
   public BitSet covered() {
     return (BitSet) covered.clone();
   }

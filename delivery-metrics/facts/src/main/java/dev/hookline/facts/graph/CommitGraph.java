@@ -143,8 +143,8 @@ public final class CommitGraph {
    * @param seen the commits visited by earlier calls, which are skipped
    * @param certain receives the {@link #indexOf indexes} of the commits that are reachable through
    *     certain edges
-   * @param guessed afterwards receives the indexes of the commits that are reachable only through a
-   *     guessed edge
+   * @param guessed afterwards receives the {@link #indexOf indexes} of the commits that are
+   *     reachable only through a guessed edge
    */
   public void visitNew(String sha, BitSet seen, IntConsumer certain, IntConsumer guessed) {
     Node start = known(sha);

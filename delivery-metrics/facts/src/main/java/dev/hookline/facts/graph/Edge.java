@@ -29,7 +29,10 @@ record Edge(String sha, String contained, Basis basis, @Nullable Instant gapAt) 
       this.code = code;
     }
 
-    /** Packs this constant and the index of the edge's target commit into one {@code int}. */
+    /**
+     * Packs this constant and the {@link CommitGraph#indexOf index} of the edge's target commit
+     * into one {@code int}.
+     */
     int pack(int target) {
       return target << 2 | code;
     }

@@ -27,7 +27,7 @@ public record PullRequestHistory(
       Comparator.comparingLong((PullRequestHistory request) -> request.latest().number())
           .thenComparingLong(request -> request.latest().id());
 
-  /** Sorts merged pull requests in the order of their merges. */
+  /** Sorts merged pull requests by merge time, oldest first, and then by number. */
   public static final Comparator<PullRequestHistory> BY_MERGE =
       Comparator.comparing(PullRequestHistory::end).thenComparing(BY_NUMBER);
 

@@ -11,8 +11,8 @@ final class Ranks {
   private final IntLists edges;
 
   /**
-   * The commit indexes, sorted by rank. A commit's rank is the position in this array just after
-   * the last commit with that rank.
+   * The {@link CommitGraph#indexOf indexes} of the commits, sorted by rank. A commit's rank is the
+   * position in this array just after the last commit with that rank.
    */
   private final int[] ranked;
 

@@ -53,9 +53,9 @@ public final class People {
   private final NameIndex<List<Membership>> membershipsByPerson = new NameIndex<>("memberships");
 
   /**
-   * The identities by login. Change detection compares only the login, the kind and the team
-   * memberships, because no fact shows which person is behind a login. So nothing is recomputed if
-   * a login moves to an account that is equal in these.
+   * The {@link Identity} behind each login. Change detection compares only the login, the kind and
+   * the team memberships, because no fact shows which person is behind a login. So nothing is
+   * recomputed if a login moves to an account that is equal in these.
    */
   private final NameIndex<Identity> byLogin =
       new NameIndex<>(
@@ -89,8 +89,8 @@ public final class People {
   }
 
   /**
-   * Returns the identity behind an account id. An unknown account counts as a human, unless the
-   * catalog lists it as a bot or an agent.
+   * Returns the person, bot or agent behind an account id. An unknown account counts as a human,
+   * unless the catalog lists it as a bot or an agent.
    */
   public Identity byId(String source, String accountId) {
     Identity known = byId.get(source + ":" + accountId);
@@ -98,8 +98,9 @@ public final class People {
   }
 
   /**
-   * Returns the identity that has a login, or had it last, ignoring case. Do not use the result's
-   * {@code person} in a fact row, because the row would not be recomputed when that field changes.
+   * Returns the person, bot or agent that has a login, or had it last, ignoring case. Do not use
+   * the result's {@code person} in a fact row, because the row would not be recomputed when that
+   * field changes.
    *
    * @param markedAsBot whether the provider calls the account a bot; used if no account has the
    *     login
@@ -242,8 +243,8 @@ public final class People {
   }
 
   /**
-   * Builds the identity of an account from its id and its logins, newest first. When looking up the
-   * person in the catalog, an entry for the id takes precedence over entries for the logins.
+   * Determines who is behind an account, from its id and its logins, newest first. When looking up
+   * the person in the catalog, an entry for the id takes precedence over entries for the logins.
    */
   private Identity identify(
       String source, String accountId, List<String> logins, boolean markedAsBot) {

@@ -16,7 +16,10 @@ import org.eclipse.jgit.lib.Repository;
 import org.eclipse.jgit.storage.file.FileRepositoryBuilder;
 import org.jspecify.annotations.Nullable;
 
-/** An open local git clone, with its identity and its default branch. Nothing is ever fetched. */
+/**
+ * An open local git clone, with its repository id, its name and its default branch. Nothing is ever
+ * fetched.
+ */
 public final class GitClone implements AutoCloseable {
   private static final List<String> USUAL_BRANCHES = List.of("main", "master", "trunk");
 
@@ -57,7 +60,8 @@ public final class GitClone implements AutoCloseable {
    * @param url replaces the remote's URL; may be empty
    * @param branch the default branch; empty to detect it
    * @param warnings receives problems that make the metrics less accurate, such as a shallow clone
-   * @throws HooklineException if it is not a clone, or its identity or default branch is unknown
+   * @throws HooklineException if the directory is not a clone, or the repository's id or default
+   *     branch cannot be determined
    */
   public static GitClone open(Path directory, String url, String branch, Consumer<String> warnings)
       throws IOException {

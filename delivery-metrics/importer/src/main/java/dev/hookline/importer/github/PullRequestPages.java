@@ -41,9 +41,10 @@ final class PullRequestPages {
   }
 
   /**
-   * Passes each pull request that was updated in the step's period to the action, most recently
-   * updated first. The top of the list is then read again, to find pull requests that were updated
-   * meanwhile, so a pull request may be passed more than once.
+   * Calls the action for each pull request that was updated since {@link
+   * GitHubRepositoryStep#since}, most recently updated first. The top of the list is then read
+   * again, to find pull requests that were updated meanwhile, so a pull request may be passed more
+   * than once.
    */
   void forEach(Consumer<JsonNode> action) {
     Instant since = repository.since();

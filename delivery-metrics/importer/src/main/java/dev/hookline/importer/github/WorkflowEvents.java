@@ -109,9 +109,9 @@ final class WorkflowEvents {
   }
 
   /**
-   * Passes the runs that were updated in the step's period to the action, newest first. GitHub
-   * returns at most 1,000 runs per query, so the query is repeated for the time up to the oldest
-   * run so far.
+   * Calls the action for each run that was updated since {@link GitHubRepositoryStep#since}, newest
+   * first. GitHub returns at most 1,000 runs per query, so a full result is followed by another
+   * query that ends at the creation time of the oldest run so far.
    */
   private void forEach(String owner, Duration changesFor, Consumer<JsonNode> action) {
     Instant from = repository.createdSince(changesFor);

@@ -316,8 +316,8 @@ public final class BackupService {
   private record CheckedPart(String partPath, boolean isPassed, String message) {}
 
   /**
-   * Runs {@code CHECK TABLE}, and describes the first damaged part, if any. {@code BACKUP} itself
-   * verifies no checksums.
+   * Runs {@code CHECK TABLE}, because {@code BACKUP} verifies no checksums, and describes the first
+   * damaged part. Returns empty if there is none, or if the user may not run the check.
    */
   private Optional<String> check(String table) {
     Sql check = Sql.of("CHECK TABLE " + table + " SETTINGS check_query_single_value_result = 0");

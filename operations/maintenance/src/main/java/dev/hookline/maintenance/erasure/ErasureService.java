@@ -69,8 +69,9 @@ public final class ErasureService implements AutoCloseable {
               table -> PLUGINS.stream().anyMatch(plugin -> plugin.isComputed(table.name())));
 
   /**
-   * The SQL condition for events whose {@code person_id} was erased. The subquery only saves time:
-   * it skips sources without such ids, which are all except Jira Data Center.
+   * The SQL condition for events whose {@code person_id} was erased. Only Jira Data Center has such
+   * ids, so the subquery speeds up the query by skipping the other sources. It does not change the
+   * result.
    */
   private static final String HAS_ERASED_PERSON_ID =
       """

@@ -24,9 +24,9 @@ import java.util.UUID;
 final class RefreshJournal {
 
   /**
-   * The id prefix of an entry that requests a refresh: {@code refresh/due/UUID/TABLE}. An entry
-   * that tracks a running refresh has no table, and stores that refresh's cutoff time in {@code
-   * block}.
+   * The id prefix of the entries for unfinished refreshes. {@code refresh/due/UUID/TABLE} requests
+   * a refresh because that table is being changed. {@code refresh/due/UUID} tracks a refresh that
+   * is still running, and stores its cutoff time in the {@code block} column.
    */
   private static final String DUE = "refresh/due/";
 

@@ -9,8 +9,9 @@ import java.util.regex.Pattern;
 /**
  * The offsets in a text at which a login, a name or an address can start and end.
  *
- * <p>A word ends at a space, at punctuation, and where the script changes, as in {@code annさん}. In
- * a script that is written without spaces, a word can end after any character.
+ * <p>A word ends at a space, at punctuation, and where the script changes, as in {@code annさん}.
+ * However, one of the {@link #JOINERS} between two letters does not end it, so {@code ann-marie} is
+ * one word. In a script that is written without spaces, a word can end after any character.
  */
 record WordBoundaries(BitSet starts, BitSet ends) {
 

@@ -31,9 +31,10 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The deliveries of one demo run, which are the simulated company's webhooks that are not stored
- * yet, oldest first. A later run therefore continues the company's history instead of duplicating
- * it. If there are too few new webhooks, the run is padded with pings, which change no object.
+ * Supplies the deliveries of one demo run, oldest first. It sends only those webhooks of the
+ * simulated company that are not stored yet, so a later run continues the company's history instead
+ * of duplicating it. If there are too few of them, it pads the run with pings, which change no
+ * object.
  */
 public final class DemoWorkload implements Supplier<ScheduledDelivery> {
 
@@ -101,8 +102,8 @@ public final class DemoWorkload implements Supplier<ScheduledDelivery> {
   }
 
   /**
-   * Returns the company's webhooks up to now that are not stored in ClickHouse. The job must have
-   * caught up with Kafka.
+   * Returns the company's webhooks up to now that are not stored in ClickHouse. Call it only after
+   * the job has caught up with Kafka.
    */
   public static List<Webhook> missing(ClickHouseClient analyst, Instant now) {
     Sql monorepoId = Sql.of(MONOREPO_ID).bind("org", Demo.ORG).bind("name", MONOREPO);
@@ -179,7 +180,9 @@ public final class DemoWorkload implements Supplier<ScheduledDelivery> {
         providers.apply(webhook.source()).orElseThrow(), webhook, count % FORM_EVERY == 0);
   }
 
-  /** Returns the delivery of a webhook of the simulated company. */
+  /**
+   * Converts a webhook of the simulated company into a JSON request for the demo's organisation.
+   */
   public static OutgoingDelivery delivery(Webhook webhook) {
     return delivery(
         Providers.find(webhook.source()).orElseThrow(), webhook, /* preferForm= */ false);

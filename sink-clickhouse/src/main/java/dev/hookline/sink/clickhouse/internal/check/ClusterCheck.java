@@ -16,9 +16,11 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * Validates that the sink's URLs are the shards of its table, and that it can route the rows.
+ * Checks that the sink's URLs match the shards of the target table, and that the sink can compute
+ * the shard of each row.
  *
- * @param distributed empty for an ordinary table
+ * @param distributed the definition of the target table if it is a Distributed table; otherwise
+ *     empty
  */
 record ClusterCheck(
     SinkSettings settings, Optional<DistributedTable> distributed, ShardRouter router) {

@@ -55,10 +55,10 @@ public final class BlockFinder {
    * The result of a search.
    *
    * @param rows how many rows of the block the table has
-   * @param firstPart the part number at which the search started
+   * @param firstPart the lowest part number that was searched; 0 if all parts were searched
    */
   public record Found(long rows, long firstPart) {
-    /** Returns a condition in SQL that limits a query to the parts that were read. */
+    /** Returns an SQL condition that limits a query to the parts that were searched. */
     public String partFilter() {
       return PART_NUMBER + " >= " + firstPart;
     }

@@ -9,7 +9,8 @@ import org.apache.flink.core.fs.Path;
 
 /**
  * The {@code commits} subdirectory, with the files of {@link ReceiptStore} and {@link RerunGuard}.
- * Each name starts with epoch millis, by which it expires.
+ * Each file name starts with a time in epoch milliseconds, which {@link #deleteOlderThan} uses to
+ * find the expired files.
  *
  * @param root the block directory of the sink's table
  */

@@ -1,8 +1,8 @@
 package dev.hookline.sink.clickhouse.internal.row;
 
 /**
- * Thrown for a value that is invalid for its column's type. The row encoder adds column, value and
- * row.
+ * Thrown for a value that is invalid for its column's type. The message gives only the reason,
+ * because the row encoder catches this exception and adds the column, the value and the row.
  */
 final class InvalidValueException extends RuntimeException {
   private static final long serialVersionUID = 1L;

@@ -43,8 +43,9 @@ final class RowBatcher<T> {
    * Adds a row.
    *
    * @return the blocks that were sealed, usually none
-   * @throws InvalidRowException if the row is invalid
-   * @throws IllegalStateException if the row is invalid and the stream should have been validated
+   * @throws InvalidRowException if the row is invalid and the sink has no {@code invalidRowOutput}
+   * @throws IllegalStateException if the row is invalid and the sink has an {@code
+   *     invalidRowOutput}, which means that the stream did not pass through {@code validation()}
    */
   List<SealedBlock> add(T value) {
     RowBuffer row;
