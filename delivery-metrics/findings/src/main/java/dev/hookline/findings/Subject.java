@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * The service, team, repository or organisation that a finding is about.
  *
- * @param kind {@code organisation}, {@code service}, {@code team} or {@code repository}
+ * @param kind "organisation", "service", "team" or "repository"
  * @param services the subject's findings are shown when a user filters by one of these services
  * @param teams the subject's findings are shown when a user filters by one of these teams
  */

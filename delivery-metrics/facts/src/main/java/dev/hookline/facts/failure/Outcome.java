@@ -6,8 +6,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The outcome of a rollout: whether it failed, when it recovered, and whether it was rework.
  *
- * @param failure {@code incident}, {@code rolled back}, {@code reverted}, {@code failure status},
- *     {@code hotfix} or {@code correction}; null if it did not fail
+ * @param failure "incident", "rolled back", "reverted", "failure status", "hotfix" or "correction";
+ *     null if it did not fail
  * @param rolledBackAt null unless a rollback replaced it
  * @param recoveredAt null unless it failed and recovered
  * @param isRework whether it repaired an earlier rollout

@@ -88,8 +88,8 @@ public record DeploymentFact(
    * What went wrong after a deployment, and whether it repaired another deployment.
    *
    * @param failed whether it succeeded and then needed intervention
-   * @param failure why it failed: {@code incident}, {@code rolled back}, {@code reverted}, {@code
-   *     failure status}, {@code hotfix} or {@code correction}; null if it did not
+   * @param failure why it failed: "incident", "rolled back", "reverted", "failure status", "hotfix"
+   *     or "correction"; null if it did not
    * @param rolledBackAt when a rollback replaced it, even if {@code failure} gives another reason
    * @param recoveredAt when a failed deployment was fixed: by a rollback, a revert, a hotfix, the
    *     resolution of its incidents, or else the next success

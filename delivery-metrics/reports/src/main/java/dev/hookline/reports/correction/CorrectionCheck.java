@@ -77,7 +77,7 @@ public final class CorrectionCheck {
 
   /**
    * Looks up incidents by name, which is an issue key, an id or {@code source:id}. Returns one row
-   * for each match, with the {@code name} that matched.
+   * for each match, with the name that matched.
    */
   public List<ResultRow> incidentsNamed(List<String> names) {
     String query =
@@ -93,7 +93,7 @@ public final class CorrectionCheck {
 
   /**
    * Looks up deployments by name, which is an id or {@code source:id}. Returns one row for each
-   * match, with the {@code name} that matched.
+   * match, with the name that matched.
    */
   public List<ResultRow> deploymentsNamed(List<String> names) {
     String query =
