@@ -262,7 +262,7 @@ class AssumptionsIT {
         .anyMatch(text -> text.startsWith("1 alert had the environment “blue”"))
         .anyMatch(text -> text.startsWith("1 alert had the name “DeadMansSwitch”"))
         .anyMatch(text -> text.startsWith("1 incident from alerts got no resolved notification"))
-        .anyMatch(text -> text.startsWith("2 notifications"));
+        .anyMatch(text -> text.startsWith("Some alerts are missing from 2 notifications"));
 
     ObjectNode edited = YAML.createObjectNode();
     for (Assumption word :
