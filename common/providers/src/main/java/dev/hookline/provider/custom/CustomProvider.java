@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 
 /**
  * The provider for a sender that is defined by a {@link SourceDescription}. The gateway extracts
- * the id, the type and the time and writes them into the Kafka record, so no later step needs the
+ * each event's id, type and time and writes them into the Kafka record, so no later step needs the
  * description.
  */
 public class CustomProvider implements Provider {
@@ -93,9 +93,9 @@ public class CustomProvider implements Provider {
   }
 
   /**
-   * Returns whether gzip bodies are accepted. They are refused if the signature covers an id or
-   * timestamp after the body, because an attacker could then move bytes between the two without
-   * invalidating the signature.
+   * Returns whether gzip bodies are accepted. They are refused if an id or timestamp follows the
+   * body in the signed text, because an attacker could then move bytes between the body and that
+   * value without invalidating the signature.
    */
   public boolean acceptsGzip() {
     return !signedText.hasValueAfterBody();
@@ -238,20 +238,21 @@ public class CustomProvider implements Provider {
   }
 
   /**
-   * Identifies one event of a batch, and never refuses it. Without a usable type, it gets the type
-   * {@code event}. Without a usable id, it is identified by a hash; see {@link
-   * CustomSources#MISSING_ID}.
+   * Identifies one event of a batch, and never refuses it. An event without a usable type gets the
+   * type {@code event}, and one without a usable id gets a hash of its type and body as its id; see
+   * {@link CustomSources#MISSING_ID}.
    */
   public Identification.Identified identifyElement(RequestHeaders headers, byte[] element) {
     return identify(headers, element, fields(ContentType.JSON, element));
   }
 
   /**
-   * Returns the record with its id, type and time computed again, after the source's description
-   * has been corrected. HTTP headers are not stored, so values that come from a header are taken
-   * from the old record.
+   * Recomputes a record's event id, type and time from the source's current description. This lets
+   * a conflict be replayed after a wrong description has been corrected. HTTP headers are not
+   * stored, so values that come from a header are taken from the old record.
    *
-   * @return empty if the body lacks the id, or if a part of the id other than the first is a header
+   * @return empty if the body has no valid id, or if the id has several parts and one after the
+   *     first comes from a header
    */
   public Optional<WebhookRecord> reidentify(WebhookRecord record) {
     if (id.parts().stream().skip(1).anyMatch(Selector::isHeader)) {
@@ -279,7 +280,7 @@ public class CustomProvider implements Provider {
                 time.filter(Selector::isHeader).isPresent()
                     ? record.eventTime()
                     : fromBody.eventTime(),
-                description.retriesDiffer(),
+                fromBody.retriesDiffer(),
                 record.batchPosition()));
   }
 
