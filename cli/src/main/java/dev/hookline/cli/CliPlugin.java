@@ -40,7 +40,10 @@ public interface CliPlugin {
     return Optional.empty();
   }
 
-  /** Returns a way to stop and start the Flink job of the {@link #localInstallation}, if any. */
+  /**
+   * Returns a way to stop and start the local Flink job, or empty if this plugin does not manage
+   * one. It does not check whether the installation is up.
+   */
   default Optional<JobControl> localJob(CliContext context) {
     return Optional.empty();
   }

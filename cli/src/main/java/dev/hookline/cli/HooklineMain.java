@@ -42,7 +42,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
 public final class HooklineMain {
   /**
    * The comma-separated names of the commands that the launcher script adds in a git checkout. They
-   * are only needed for the help text.
+   * are used only for the help text and to suggest a command after a typo.
    */
   private static final String LAUNCHER_COMMANDS = System.getProperty("hookline.checkout", "");
 

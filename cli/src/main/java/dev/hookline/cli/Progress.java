@@ -8,8 +8,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Shows the current step of an operation that takes more than two seconds. On an interactive
- * terminal it keeps updating one line, with a progress bar if the total is known. Elsewhere it
- * either stays silent, or logs a line for each new step and repeats it every ten seconds.
+ * terminal it keeps updating one line, with a progress bar if the total is known. Otherwise it logs
+ * the step when it changes, and repeats it every ten seconds; {@link Terminal#interactiveProgress}
+ * turns that logging off.
  */
 public final class Progress implements ProgressListener, AutoCloseable {
 

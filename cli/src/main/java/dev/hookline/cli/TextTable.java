@@ -9,8 +9,8 @@ import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 
 /**
- * Formats a table for a terminal. To fit the width, it truncates the {@code title} column and wraps
- * other text, but never breaks a number.
+ * Formats a table for a terminal. To fit the width, it truncates the {@code title} column, wraps
+ * other text, and drops columns if that is not enough. It never breaks a number.
  */
 public final class TextTable {
   private static final String GAP = "  ";
@@ -44,8 +44,8 @@ public final class TextTable {
 
   /**
    * Narrows the table to the given width, and returns the labels of the columns that had to be
-   * removed. The rightmost column is removed first. If that column is numeric, the {@code title}
-   * column is removed in its place.
+   * removed. Columns are removed from the right, but the {@code title} column is removed before any
+   * numeric one.
    */
   List<String> fit(int width) {
     List<String> omitted = new ArrayList<>();

@@ -12,13 +12,17 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Checks {@code v_employee_metrics_hourly} against a recount from the senders' history, and checks
- * each event's timestamps with {@link RowTimeCheck}. The recount covers only events that have a row
- * in {@code v_events}; {@link NoLoss} reports those that are missing.
+ * Checks the hourly activity in {@code v_employee_metrics_hourly} and {@code
+ * internal_employee_windows} against a recount of the events that were sent, and checks each
+ * event's timestamps with {@link RowTimeCheck}. The recount includes only events that have a row in
+ * {@code v_events}; {@link NoLoss} reports those that are missing.
  */
 public final class AggregatesAgree implements Checker {
 
-  /** The column with an hour's average review latency. It is NULL without a measured review. */
+  /**
+   * The column with an hour's average review latency. It is NULL if no review in that hour has a
+   * known latency.
+   */
   public static final String AVERAGE = "review_latency_avg_ms";
 
   private static final String HOURS = "v_employee_metrics_hourly";

@@ -11,7 +11,7 @@ public interface Checker {
   /** Returns all violations, in a stable order. */
   List<Violation> check(Observations observed);
 
-  /** Returns the name in reports, such as {@code NoLoss}. */
+  /** Returns the checker's name as reports show it, such as {@code NoLoss}. */
   default String name() {
     return getClass().getSimpleName();
   }

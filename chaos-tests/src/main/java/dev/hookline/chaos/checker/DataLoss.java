@@ -10,7 +10,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * An injected loss of a component's data, after which Hookline's recovery has run.
+ * Describes a fault that destroyed a component's data, and the result of the recovery that
+ * followed.
  *
  * @param written the identity of each event and each reject that ClickHouse had before the loss
  * @param lostAt when the component's data was deleted or damaged

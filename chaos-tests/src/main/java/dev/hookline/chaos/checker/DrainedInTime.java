@@ -12,16 +12,17 @@ import java.util.Set;
 public final class DrainedInTime {
 
   /**
-   * The checker's name in reports. Other classes also use it for the violation that they report if
-   * the job or the worker does not catch up after the faults.
+   * The checker's name in reports. A violation is also reported under this name if the job or the
+   * worker does not catch up after the faults.
    */
   public static final String NAME = "DrainedInTime";
 
   private DrainedInTime() {}
 
   /**
-   * Finds valid deliveries that were retried after the last fault and still not accepted. {@link
-   * NoLoss} would not notice them, because it looks for the rows of accepted deliveries.
+   * Returns a violation for each valid delivery that was sent but never got a 2xx. Call it after
+   * the senders have finished retrying. {@link NoLoss} misses a delivery that only timed out,
+   * because it requires rows only for accepted deliveries.
    */
   public static List<Violation> neverAccepted(SenderHistory history) {
     Set<String> acknowledged = history.acknowledged();

@@ -3,8 +3,9 @@ package dev.hookline.chaos.checker;
 import dev.hookline.simulator.traffic.DeliverySpec;
 
 /**
- * Computes the hour to which an event belongs, and whether the event is late. It follows
- * docs/reference/events.md#hourly-activity-per-person, independently of the production code.
+ * Computes the hour to which an event belongs, and whether the event is late. The rules come from
+ * docs/reference/events.md#hourly-activity-per-person, and are implemented here independently of
+ * the production code.
  */
 final class EventHours {
 

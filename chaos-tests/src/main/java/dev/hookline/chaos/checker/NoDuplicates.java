@@ -10,10 +10,9 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Checks that each event occurs only once in {@code v_events}, in {@code normalized_events} read
- * without FINAL, and in the rows that were passed to materialized views. The last check is needed
- * because a view that has counted a duplicate keeps it, even after a merge removes it from the
- * table.
+ * Checks that no event is stored twice. It looks in {@code v_events}, in {@code normalized_events}
+ * without FINAL, and in the rows that were passed to materialized views. The views' input matters
+ * because a view keeps a duplicate in its counts even after a merge has removed it from the table.
  */
 public final class NoDuplicates implements Checker {
 

@@ -15,8 +15,9 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Checks that {@code v_rejected_events} has one row for each Kafka record of an unreadable
- * delivery, and no other rows. Rejects are not deduplicated.
+ * Checks that {@code v_rejected_events} has a row for each Kafka record whose payload the job
+ * cannot read, and no other rows. Rejects are not deduplicated, so one delivery may have several
+ * rows.
  *
  * <p>The sender's history gives only a minimum and a maximum for the number of records. An HTTP 202
  * means that this attempt was written to Kafka, a 200 means that an earlier attempt was, and an

@@ -10,9 +10,9 @@ import java.util.List;
 
 /**
  * Checks the timestamps of a stored event against the senders' history. The time of receipt must
- * lie within an attempt that may have delivered the event, and {@code event_time} and {@code late}
- * must match {@link EventHours}. Senders and gateways share a clock, except during a {@link
- * WrongClock}.
+ * lie between the start and the end of a request that may have delivered the event, and {@code
+ * event_time} and {@code late} must match {@link EventHours}. The times are comparable because
+ * senders and gateways share a clock; {@link WrongClock} handles the exceptions.
  */
 final class RowTimeCheck {
 

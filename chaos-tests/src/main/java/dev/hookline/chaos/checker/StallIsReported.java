@@ -16,9 +16,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Checks that Hookline's status report is not green while the pipeline is stalled. It is a
- * violation if the report is green although an accepted event has had no row for 90 seconds, or
- * more than a tenth of the valid requests have been refused for 90 seconds.
+ * Checks that Hookline's status report is not green while the pipeline is stalled. The pipeline
+ * counts as stalled if an accepted event has had no row for over 90 seconds, or if more than a
+ * tenth of the valid requests have been failing for over 90 seconds.
  */
 public final class StallIsReported {
 

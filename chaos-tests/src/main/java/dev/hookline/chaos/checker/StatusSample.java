@@ -12,9 +12,9 @@ import java.util.Set;
  * @param startedAt before the status was requested, on the sender's clock
  * @param endedAt after the rows were read, on the sender's clock
  * @param text what the status said, or why nothing is known
- * @param countedUntil the time until which a green status says that all events are counted
- * @param withoutRow the identities with a 2xx that had neither a row nor a reject; read only if the
- *     status is green
+ * @param countedUntil the time T if the status was green and said "all events are counted until T"
+ * @param withoutRow the identities of the events that had got a 2xx but were not yet stored, as a
+ *     row or as a reject; empty unless the status was green
  */
 public record StatusSample(
     Instant startedAt,

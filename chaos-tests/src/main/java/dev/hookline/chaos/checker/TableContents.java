@@ -12,10 +12,11 @@ import java.util.stream.Collectors;
  *
  * @param physical {@code normalized_events} without FINAL and without merges
  * @param events {@code v_events}
- * @param ledger the input of the materialized views
- * @param hours the non-zero amounts of {@code v_employee_metrics_hourly}
- * @param windows the non-zero amounts of {@code internal_employee_windows}, which excludes late
- *     events
+ * @param ledger the rows that inserts into {@code normalized_events} passed to materialized views,
+ *     as recorded in {@code chaos_ledger}
+ * @param hours the non-zero counts and sums in {@code v_employee_metrics_hourly}
+ * @param windows the non-zero counts and sums in {@code internal_employee_windows}, which excludes
+ *     late events
  * @param averages the average review latency in each row of {@code v_employee_metrics_hourly}; NaN
  *     stands for a NULL average
  * @param eventsByHour {@code v_events_by_hour}
@@ -54,7 +55,7 @@ public record TableContents(
       boolean late,
       String ingestBlock) {}
 
-  /** One row of a materialized view's input. */
+  /** An event that was passed to the materialized views, and the block that contained it. */
   public record LedgerRow(String ingestBlock, String identity) {}
 
   /** The key of one metric of one person in one hour. */
@@ -64,7 +65,7 @@ public record TableContents(
   /** The key of one event type in one hour. */
   public record TypeCell(String org, String source, String eventType, long hourMillis) {}
 
-  /** The number of events and their average size, which is NaN if none has a payload. */
+  /** The number of events and their average payload size, which is NaN if none has a payload. */
   public record TypeCount(long events, double averagePayloadBytes) {}
 
   /**

@@ -1,4 +1,7 @@
-/** Pure functions that compare the senders' history with ClickHouse's tables and the status. */
+/**
+ * Checkers that compare what the senders sent with ClickHouse's tables and with Hookline's status
+ * report.
+ */
 @NullMarked
 package dev.hookline.chaos.checker;
 

@@ -21,7 +21,8 @@ public final class EngineClockAgent {
   private static final int RTLD_LAZY = 1;
 
   /**
-   * Keeps the engine's library loaded, because JNA unloads a library that is no longer referenced.
+   * Keeps ClickHouse's native library loaded, because JNA unloads a library that is no longer
+   * referenced.
    */
   private static NativeLibrary loaded;
 
@@ -45,8 +46,8 @@ public final class EngineClockAgent {
   }
 
   /**
-   * Loads the engine's library from the given path, and replaces the vDSO function pointer in the
-   * library's writable memory.
+   * Loads ClickHouse's native library from the given path, and makes its pointer to the vDSO's
+   * {@code clock_gettime} point to libfaketime's.
    */
   public static void premain(String engine) throws IOException {
     loaded = NativeLibrary.getInstance(engine);

@@ -37,7 +37,8 @@ public final class HostClock {
   /**
    * Returns a clock for the embedded ClickHouse.
    *
-   * @param readable a directory that the engine may read from its sandbox
+   * @param readable the directory for the offset file, which ClickHouse must be able to read from
+   *     its sandbox
    */
   public static HostClock ofClickHouse(Path directory, Path readable) {
     String agent = EngineClockAgent.option(directory.resolve("agent.jar"), ChdbLibrary.fetch());

@@ -14,9 +14,9 @@ import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Simulates a separate host for each process of a stack, by giving it its own network namespace.
- * All traffic between hosts is routed through the suite's {@link PrivateNetwork}, where a {@link
- * NetworkPartition} can drop it. All hosts share the file system.
+ * Simulates a separate host for each process of a stack, by running the process in its own network
+ * namespace. All traffic between hosts is routed through the chaos suite's {@link PrivateNetwork},
+ * where a {@link NetworkPartition} can drop it. All hosts share the file system.
  *
  * <p>The namespaces are anonymous. Each is kept alive by an idle child process, its keeper, so it
  * disappears when this JVM ends, even after a crash.
@@ -64,7 +64,8 @@ public final class Hosts implements AutoCloseable {
    * Creates the hosts. This JVM must run in a {@link PrivateNetwork}.
    *
    * @param names the name of each host's process
-   * @param clocks the adjustable clocks by host name; reading such a clock is slower than usual
+   * @param clocks adjustable clocks by host name, only for the hosts that need one, because such a
+   *     clock is slower to read
    */
   public static Hosts create(Path directory, List<String> names, Map<String, HostClock> clocks) {
     if (!PrivateNetwork.isEntered()) {

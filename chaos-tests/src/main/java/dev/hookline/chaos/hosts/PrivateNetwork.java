@@ -31,8 +31,8 @@ public final class PrivateNetwork {
       "--hosts needs root, and the packages nftables, iproute2 and util-linux";
 
   /**
-   * The commands that set up the new namespaces. The run gets its own /dev/shm, because a killed
-   * process leaves libfaketime's files there.
+   * The commands that set up the new network and mount namespaces. They mount a private /dev/shm,
+   * because a killed process leaves libfaketime's files there.
    */
   private static final String SETUP = "mount -t tmpfs tmpfs /dev/shm && ip link set lo up";
 

@@ -1,4 +1,7 @@
-/** Hosts as network namespaces of one machine, with their network and their clocks. */
+/**
+ * Simulates several hosts on one machine with network namespaces, so that faults can partition the
+ * network or change a host's clock.
+ */
 @NullMarked
 package dev.hookline.chaos.hosts;
 

@@ -31,7 +31,10 @@ final class JobTask<C> implements AutoCloseable {
 
   private static final Duration HORIZON = Duration.ofDays(7);
 
-  /** The state of each operator. {@code committer} is null for a sink without one. */
+  /**
+   * The checkpointed state of each operator. {@code committer} is null if the sink has no
+   * committer.
+   */
   record Checkpoint(
       long id,
       OperatorSubtaskState dedup,

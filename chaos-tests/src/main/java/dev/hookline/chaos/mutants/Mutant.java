@@ -32,8 +32,8 @@ public enum Mutant {
    */
   RUNNING_MEANS_WRITING("StallIsReported"),
   /**
-   * An audit reports the data as complete up to its start time, although it skipped the records
-   * that the job had not read.
+   * An audit reports the data as complete up to the time at which the audit started, although it
+   * skipped the records that the job had not read yet.
    */
   COMPLETE_UNTIL_THE_AUDIT("ClaimsAreTrue");
 
@@ -44,7 +44,7 @@ public enum Mutant {
     this.caughtBy = List.of(caughtBy);
   }
 
-  /** Returns the name in commands and reports, such as {@code dedup-in-memory}. */
+  /** Returns the mutant's name as commands and reports use it, such as {@code dedup-in-memory}. */
   public String label() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }

@@ -44,7 +44,7 @@ final class StatusTrials {
   private static final Duration SAMPLE_INTERVAL = Duration.ofSeconds(15);
 
   /**
-   * Inserts the result of an audit that has just passed and found the data complete up to the
+   * Inserts the result of a passed audit, according to which the data is complete up to the query's
    * {@code until} parameter.
    */
   private static final Sql AUDIT =

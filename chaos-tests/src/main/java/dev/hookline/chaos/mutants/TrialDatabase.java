@@ -43,7 +43,7 @@ final class TrialDatabase implements AutoCloseable {
   private final FaultyProxy proxy;
   private final ClickHouseClient client;
 
-  /** Creates a database without the object tables. */
+  /** Creates a database for events only, without the tables of objects such as pull requests. */
   TrialDatabase(EmbeddedClickHouse clickHouse) {
     this(clickHouse, EventSchema::migrate);
   }

@@ -11,7 +11,8 @@ import java.util.function.Supplier;
 import org.awaitility.core.ConditionTimeoutException;
 
 /**
- * Waits for a precondition or an effect of a fault. A timeout means that the fault had no effect.
+ * Waits for a precondition or an effect of a fault, and throws {@link FaultHadNoEffectException} on
+ * a timeout.
  */
 public final class Await {
 

@@ -18,7 +18,8 @@ import org.apache.kafka.common.TopicPartitionInfo;
 
 /**
  * Selects one of three Kafka brokers by its role, as the target of a fault. It first waits until
- * all replicas are in sync, because the cluster survives the loss of only one broker.
+ * all replicas are in sync, because the cluster cannot survive a fault in one broker while another
+ * is still catching up.
  */
 final class BrokerSelector {
 

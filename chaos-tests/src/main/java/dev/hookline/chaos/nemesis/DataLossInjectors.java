@@ -19,7 +19,8 @@ final class DataLossInjectors {
   private DataLossInjectors() {}
 
   /**
-   * Deletes ClickHouse's data some time after a backup, while the job keeps running with its state.
+   * Backs up ClickHouse, waits for newer events, and then kills ClickHouse and deletes its data.
+   * The job keeps running and keeps its state.
    */
   static final class ClickHouse extends DataLossInjector {
 
@@ -88,7 +89,10 @@ final class DataLossInjectors {
     }
   }
 
-  /** Deletes Kafka's data. Flink is killed first, so that some records exist only in Kafka. */
+  /**
+   * Deletes Kafka's data. Flink is killed first, so that the deleted data includes records that the
+   * job has not read.
+   */
   static final class Kafka extends DataLossInjector {
 
     /** The number of unread records to wait for, which is about two seconds of deliveries. */

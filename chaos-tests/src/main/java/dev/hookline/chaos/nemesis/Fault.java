@@ -5,9 +5,11 @@ import java.time.Duration;
 /**
  * Describes a fault for {@link Nemesis} to inject.
  *
- * @param choice a random number that selects among processes, tables and sizes
+ * @param choice a random number from which the injector derives its choices, such as which process
+ *     or table to hit
  * @param delay the minimum time from the start of the traffic to the injection
- * @param duration at most 20 s, unless {@link FaultKind#isLong} is true; one-shot faults ignore it
+ * @param duration how long the fault lasts before it is healed; at most 20 s, unless {@link
+ *     FaultKind#isLong} is true; one-shot faults ignore it
  */
 public record Fault(FaultKind kind, int choice, Duration delay, Duration duration) {
 

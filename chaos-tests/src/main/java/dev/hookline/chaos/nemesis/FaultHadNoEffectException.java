@@ -1,8 +1,8 @@
 package dev.hookline.chaos.nemesis;
 
 /**
- * Thrown if a fault found no process to hit, or if its effect could not be verified. The schedule
- * is then inconclusive.
+ * Thrown if a fault found no process to hit, or if its effect could not be verified. The run of the
+ * fault schedule is then inconclusive.
  */
 public final class FaultHadNoEffectException extends Exception {
 

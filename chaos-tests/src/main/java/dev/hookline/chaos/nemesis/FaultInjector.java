@@ -5,9 +5,9 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Injects a single fault, verifies its effect and heals it. Every step has a timeout. A step that
- * returns a string returns a description of the observed effect, which may be empty, and throws
- * {@link FaultHadNoEffectException} if the effect was not observed.
+ * Injects a single fault, verifies its effect and heals it. Every step has a timeout. {@link
+ * #inject} and the verify methods return a description of the effect that they observed, which may
+ * be empty, and throw {@link FaultHadNoEffectException} if the expected effect did not occur.
  */
 public interface FaultInjector {
 
@@ -28,16 +28,25 @@ public interface FaultInjector {
     return "";
   }
 
-  /** Returns when the fault took effect, if that was well before {@link #inject} returned. */
+  /**
+   * Returns the time at which the fault took effect, or empty to use the time at which {@link
+   * #inject} returned.
+   */
   default Optional<Instant> injectedAt() {
     return Optional.empty();
   }
 
-  /** Returns when the fault ended, if that was well before {@link #heal} was called. */
+  /**
+   * Returns the time at which the fault ended, or empty to use the time at which {@link #heal}
+   * returned.
+   */
   default Optional<Instant> healedAt() {
     return Optional.empty();
   }
 
-  /** A fault that ends with {@link #inject}, so that its duration is ignored. */
+  /**
+   * An injector whose fault is healed right after {@link #inject}, without waiting for the fault's
+   * duration.
+   */
   interface OneShot extends FaultInjector {}
 }

@@ -15,7 +15,7 @@ public sealed interface FaultKind permits PipelineFault, HostFault, PluginFault 
     HOSTS
   }
 
-  /** Returns the name in commands and reports, such as {@code kill-kafka}. */
+  /** Returns the fault's name as commands and reports use it, such as {@code kill-kafka}. */
   String label();
 
   default Requirement requirement() {

@@ -8,7 +8,8 @@ import java.time.Instant;
  * @param tookEffect whether the effect was proven
  * @param evidence the observed effect, or why no effect was observed
  * @param injectedAt equals {@code startedAt} if nothing was injected
- * @param injectorFailed whether the injector threw, which leaves the stack in an unknown state
+ * @param injectorFailed whether the injector threw a runtime exception, which leaves the stack in
+ *     an unknown state
  */
 public record FaultResult(
     Fault fault,

@@ -8,8 +8,8 @@ import dev.hookline.testsupport.proxy.ResponseCounter;
 import java.util.Optional;
 
 /**
- * Fills ClickHouse's disk until ClickHouse has rejected an insert of the job. Inserts into a probe
- * table show when the disk is full and when it has space again.
+ * Fills ClickHouse's disk, and keeps it full at least until one of the job's inserts has been
+ * rejected. Inserts into a probe table show when the disk is full and when it has space again.
  */
 final class FullDiskInjector implements FaultInjector {
 

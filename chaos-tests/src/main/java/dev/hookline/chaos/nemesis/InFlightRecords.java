@@ -20,7 +20,7 @@ record InFlightRecords(int gateway, long killMillis) {
    * Returns the identities of the events that were in Kafka, but unacknowledged, at the kill.
    *
    * @param written identities of records that were written before the kill
-   * @param history must contain all attempts that started before the kill
+   * @param history the senders' attempts, which must include all that started before the kill
    */
   Set<String> find(Set<String> written, List<Attempt> history) {
     Set<String> inFlight = new HashSet<>();

@@ -11,8 +11,8 @@ import java.util.List;
 final class InsertInjector implements FaultInjector.OneShot {
 
   /**
-   * The tables whose inserts may be hit. {@code normalized_events} is listed twice so that it is
-   * chosen more often, because only that table is written exactly once.
+   * The tables whose inserts may be hit. {@code normalized_events} is the only one with an
+   * exactly-once guarantee, so it is listed twice to be chosen more often.
    */
   private static final List<String> TABLES =
       List.of(EventRows.TABLE, EventRows.TABLE, HourRows.TABLE, RejectRows.TABLE);

@@ -150,7 +150,7 @@ final class JobInjectors {
     }
   }
 
-  /** Runs the job with another parallelism for a while. */
+  /** Restarts the job with a different parallelism, and scales it back to heal the fault. */
   static final class Rescale implements FaultInjector {
 
     private final ChaosStack stack;

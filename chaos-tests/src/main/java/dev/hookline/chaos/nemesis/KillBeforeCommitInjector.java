@@ -10,8 +10,9 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Kills the active TaskManager between the completion of a checkpoint and its commit. The proxy
- * holds the inserts of events, which the job sends only after their checkpoint has completed.
+ * Kills the active TaskManager after a checkpoint has completed, but before the sink has committed
+ * it. The sink commits by inserting the checkpoint's events, so the proxy in front of ClickHouse
+ * holds back those inserts until the kill.
  */
 final class KillBeforeCommitInjector implements FaultInjector.OneShot {
 
@@ -62,9 +63,9 @@ final class KillBeforeCommitInjector implements FaultInjector.OneShot {
   }
 
   /**
-   * Makes the proxy hold the job's inserts of events. Once an insert is held and a new checkpoint
-   * has completed, returns that checkpoint's id; until then, returns empty. A held insert from an
-   * older checkpoint is released, because it would block all later checkpoints.
+   * Makes the proxy hold back the job's inserts of events. Returns the id of a checkpoint that has
+   * completed since the hold began, or empty if there is none yet or no insert is held. A held
+   * insert from an older checkpoint is released, because it would block all later checkpoints.
    */
   private Optional<Long> holdInsert() {
     if (hold == null || hold.isReleased()) {

@@ -61,8 +61,8 @@ final class KillInCheckpointInjector implements FaultInjector.OneShot {
   }
 
   /**
-   * Kills a TaskManager and restarts it in the background, because ClickHouse stays paused until
-   * this method returns.
+   * Kills a TaskManager and restarts it. The restart runs in the background, so that it does not
+   * prolong ClickHouse's pause, which lasts until this method returns.
    */
   private void kill(String resourceId) {
     ManagedService taskManager = stack.job().cluster().taskManager(resourceId);

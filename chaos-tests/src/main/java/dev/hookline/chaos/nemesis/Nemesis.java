@@ -33,7 +33,7 @@ public final class Nemesis {
   /**
    * Creates a nemesis that records the start and the end of each fault in the history.
    *
-   * @param losses receives each loss of data after its recovery
+   * @param losses called for each fault that destroyed data, once the recovery has ended
    */
   public Nemesis(ChaosStack stack, HistoryLog history, Consumer<DataLoss> losses) {
     this(new InjectorFactory(stack, history, losses)::create, history);

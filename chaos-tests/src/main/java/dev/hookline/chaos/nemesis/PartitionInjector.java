@@ -9,7 +9,8 @@ import java.util.List;
 final class PartitionInjector implements FaultInjector {
 
   /**
-   * Selects the processes on the other side of the partition. An empty list means all other hosts.
+   * Chooses the processes from which the selected process is cut off. An empty list means all other
+   * hosts.
    */
   interface OtherSide {
     List<ManagedService> of(ManagedService selected)

@@ -10,8 +10,8 @@ import java.util.Locale;
 import java.util.Set;
 
 /**
- * The pipeline's kinds of fault. chaos-tests/README.md#faults describes each one and the proof of
- * its effect.
+ * The kinds of fault that can be injected into the pipeline. chaos-tests/README.md#faults describes
+ * each one, and how the suite verifies that it took effect.
  */
 public enum PipelineFault implements FaultKind {
   KILL_GATEWAY(Requirement.ANY, GATEWAY),

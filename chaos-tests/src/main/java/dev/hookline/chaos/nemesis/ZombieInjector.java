@@ -9,15 +9,16 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Simulates a zombie TaskManager. It pauses a TaskManager, and lets one of its inserts reach
- * ClickHouse while the job is already writing from another TaskManager.
+ * Simulates a zombie TaskManager, which still writes after Flink has replaced it. The injector
+ * holds back an insert in the proxy, pauses the TaskManager, and releases the insert once the job
+ * is writing from another TaskManager.
  */
 final class ZombieInjector implements FaultInjector.OneShot {
 
   /**
-   * How long the first attempt waits for ClickHouse's response to the held insert. The wait is
-   * short because the response may never come: if the insert came from the TaskManager that was not
-   * paused, that TaskManager aborts it.
+   * How long the first of two attempts waits for ClickHouse's response to the held insert. The wait
+   * is short because the injector may have paused the wrong TaskManager. The one that sent the
+   * insert then aborts it, and no response comes.
    */
   private static final Duration FIRST_RESPONSE_TIMEOUT = Duration.ofSeconds(20);
 
@@ -62,8 +63,8 @@ final class ZombieInjector implements FaultInjector.OneShot {
   }
 
   /**
-   * Waits until ClickHouse contains an event that was received after this call began. This proves
-   * that a TaskManager other than the paused one is writing.
+   * Waits until ClickHouse contains an event that a gateway received after this call began, which
+   * proves that the job is writing.
    */
   private void awaitNewEvent() throws FaultHadNoEffectException, InterruptedException {
     String sql =

@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.ServiceLoader;
 import java.util.function.Consumer;
 
-/** Adds an application's faults and its check to the chaos suite. */
+/**
+ * Lets an application that is built on the pipeline, such as the delivery metrics, add its own
+ * faults and a check of its tables to the chaos suite.
+ */
 public interface ChaosPlugin {
 
   List<ChaosPlugin> ALL =
@@ -17,8 +20,8 @@ public interface ChaosPlugin {
   List<PluginFault> faults();
 
   /**
-   * Returns the checker name that the violations from {@link #check} carry, with the JSON field and
-   * the text label under which the report shows their number.
+   * Returns how the report shows the number of violations that {@link #check} finds. The violations
+   * must have the same checker name as the counter.
    */
   ChaosReport.Counter counter();
 

@@ -44,7 +44,8 @@ public final class ChaosRun {
   }
 
   /**
-   * Runs all schedules, and stops the stack.
+   * Runs the schedules, and stops the stack. The run ends early at its maximum duration, or once
+   * {@link #MAX_FAILURES} schedules have not passed.
    *
    * @param onSchedule receives the report after each schedule, in case the run is aborted
    */

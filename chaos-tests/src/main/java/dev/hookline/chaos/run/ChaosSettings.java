@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param seed the random seed of the first fault schedule; each further schedule adds 1
  * @param maxDuration no schedule starts once the run has lasted this long
  * @param hosts whether each process has its own simulated host
- * @param root the checkout
+ * @param root the root of Hookline's git checkout
  * @param dist the built distribution
  * @param directory holds the stacks and the failure dumps
  */

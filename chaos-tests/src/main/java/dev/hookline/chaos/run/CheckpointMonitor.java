@@ -30,8 +30,8 @@ final class CheckpointMonitor implements AutoCloseable {
   }
 
   /**
-   * Returns the time from {@code start} to the completion of the first checkpoint that was
-   * triggered after it, or empty if none has completed yet.
+   * Returns the time from {@code start} until Flink completed a checkpoint that was triggered after
+   * {@code start}, or empty if there is none yet.
    */
   Optional<Duration> recoveryTime(Instant start) {
     return seen.stream()

@@ -5,7 +5,7 @@ import dev.hookline.simulator.traffic.SenderHistory;
 /**
  * Counts of deliveries by their outcome.
  *
- * @param unknown deliveries without a 2xx that may have been accepted
+ * @param unknown deliveries that got no 2xx response, but may still have been accepted
  */
 record DeliveryCounts(long sent, long acknowledged, long unknown, long redelivered) {
 

@@ -15,7 +15,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Writes findings, thread dumps and tables into the directory of a stack that still runs. */
+/**
+ * Saves the evidence of a failed or inconclusive schedule in the stack's directory: the violations,
+ * thread dumps and table contents. The stack must still be running.
+ */
 final class FailureDump {
 
   private static final List<String> TABLES =

@@ -10,7 +10,10 @@ final class GitVersion {
 
   private GitVersion() {}
 
-  /** Returns the short commit hash, with {@code +changes} for a dirty tree, or {@code unknown}. */
+  /**
+   * Returns the short commit hash, followed by {@code +changes} if there are uncommitted changes.
+   * Returns {@code unknown} if git fails.
+   */
   static String of(Path checkout) {
     ProcessBuilder git =
         new ProcessBuilder("git", "describe", "--always", "--exclude=*", "--dirty=+changes")

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 final class RowFlow {
 
   /**
-   * The longest gap between two rows that does not count as a stall, which is three checkpoint
+   * The longest gap between two rows that does not count as a stall. It equals three checkpoint
    * intervals.
    */
   private static final Duration MAX_GAP = Duration.ofSeconds(15);

@@ -15,7 +15,8 @@ import java.util.concurrent.ScheduledExecutorService;
 import org.awaitility.core.ConditionTimeoutException;
 
 /**
- * Polls ClickHouse to record, by the suite's clock, when new rows arrive from each Kafka partition.
+ * Polls ClickHouse to record when new rows arrive from each Kafka partition. The times come from
+ * the chaos suite's own clock, not from a server's.
  */
 final class RowFlowMonitor implements AutoCloseable {
 

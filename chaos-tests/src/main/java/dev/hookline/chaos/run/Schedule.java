@@ -29,7 +29,10 @@ public record Schedule(
 
   private static final int DELIVERIES_PER_SECOND = 20;
 
-  /** Of this many schedules with consecutive seeds, the last two run on three Kafka brokers. */
+  /**
+   * If the run includes the kill-leader fault, the last two of every {@code CYCLE} schedules use
+   * three Kafka brokers, which that fault needs.
+   */
   private static final int CYCLE = 25;
 
   private static final long SHUFFLE_SEED = 7;
@@ -50,7 +53,10 @@ public record Schedule(
     this(seed, brokers, steps, minTraffic, DELIVERIES_PER_SECOND);
   }
 
-  /** Generates one to three faults of the given kinds. The first two may start together. */
+  /**
+   * Generates a schedule with one to three faults of the given kinds. Two consecutive faults may
+   * start together.
+   */
   public static Schedule of(long seed, List<FaultKind> kinds) {
     boolean threeBrokers =
         kinds.contains(PipelineFault.KILL_LEADER)
@@ -69,8 +75,8 @@ public record Schedule(
   }
 
   /**
-   * Like {@link #of}, but for a stack on simulated hosts. The first fault is one that needs hosts,
-   * if {@code kinds} includes any.
+   * Like {@link #of}, but for a stack on simulated hosts. If some of the given kinds only work on
+   * simulated hosts, the schedule begins with one of those.
    */
   public static Schedule onHosts(long seed, List<FaultKind> kinds) {
     List<FaultKind> order = new ArrayList<>(kinds);
@@ -134,8 +140,8 @@ public record Schedule(
   }
 
   /**
-   * Returns a fault's duration, at the given fraction between the minimum and the maximum for its
-   * kind. Long faults have a fixed duration.
+   * Returns a fault's duration, from the minimum for its kind at fraction 0 to the maximum at
+   * fraction 1. A {@linkplain FaultKind#isLong long} fault has a fixed duration instead.
    */
   static Duration duration(FaultKind kind, double fraction) {
     if (kind.isLong()) {

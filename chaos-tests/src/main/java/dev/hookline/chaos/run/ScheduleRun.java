@@ -51,8 +51,8 @@ import org.awaitility.core.ConditionTimeoutException;
 final class ScheduleRun {
 
   /**
-   * The maximum number of deliveries in flight. It covers more than a minute of traffic, so that a
-   * fault does not block the senders.
+   * The maximum number of deliveries in flight. It is enough for more than a minute of traffic, so
+   * that the senders keep sending during a fault.
    */
   private static final int MAX_PENDING_DELIVERIES = 2_000;
 
@@ -218,8 +218,9 @@ final class ScheduleRun {
   }
 
   /**
-   * Records how long after the faults ClickHouse gets new rows again. It is a violation if no rows
-   * come, or if they come only after the healing of a long fault that the job should survive.
+   * Measures how long after the faults ClickHouse gets new rows again, and records a violation on a
+   * timeout. If the job should recover from a long fault without healing, rows must arrive before
+   * that fault is healed.
    */
   private void measureRowFlow(List<FaultResult> faults, RowFlowMonitor rows) {
     String kinds =
@@ -302,7 +303,10 @@ final class ScheduleRun {
     }
   }
 
-  /** Waits until the worker's own audit proves that the data is complete again after a recovery. */
+  /**
+   * Waits until the worker's continuous audit confirms that the data is complete up to the given
+   * time, and records a violation on a timeout.
+   */
   private void awaitWorkersAudit(Instant until) throws InterruptedException {
     Sql passed =
         Sql.of(

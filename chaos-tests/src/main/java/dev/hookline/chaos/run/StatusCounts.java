@@ -9,9 +9,10 @@ import dev.hookline.chaos.checker.StatusSample.State;
  * Statistics about the samples of Hookline's status report that were taken during a chaos run.
  *
  * @param unknown the samples for which the console or ClickHouse did not respond
- * @param claimsChecked the samples whose "counted until" covered an accepted event
- * @param longestUnreportedSeconds the longest that an event had waited, or refusals had lasted,
- *     with a green status
+ * @param claimsChecked the samples whose "counted until" time could be checked, because an event
+ *     had been accepted before that time
+ * @param longestUnreportedSeconds the longest stall during which the status was still green. In a
+ *     stall, an accepted event has no row yet, or the gateways refuse deliveries.
  */
 record StatusCounts(
     long samples, long unknown, long claimsChecked, double longestUnreportedSeconds) {

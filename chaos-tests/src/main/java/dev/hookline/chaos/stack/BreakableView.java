@@ -4,9 +4,9 @@ import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
 
 /**
- * A materialized view that counts events and can be switched to throw an error. As Hookline
- * requires of users' views, its target table has {@code ingest_block} in its key, so a retried
- * insert does not change the counts.
+ * A materialized view that counts events and can be switched to throw an error. Its target table
+ * has {@code ingest_block} in its key, so a retried insert does not change the counts. Hookline
+ * requires the same of users' views.
  */
 public final class BreakableView {
 
@@ -42,7 +42,7 @@ public final class BreakableView {
             .formatted(ERROR));
   }
 
-  /** Fills the target table again from the stored events. The job must be stopped. */
+  /** Rebuilds the target table from {@code normalized_events}. The job must be stopped. */
   public void refill() {
     execute("TRUNCATE TABLE chaos_counted");
     execute(

@@ -10,9 +10,9 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Creates the simulated hosts of a stack, and provides the Kafka and Flink settings for them.
- * Unlike the local stack's shortened timeouts, these settings match a real cluster: Kafka's
- * defaults, and the Helm chart's options for Flink.
+ * Creates the simulated hosts of a stack, and provides the Kafka and Flink settings for them. The
+ * local stack shortens timeouts, but these settings match a real cluster: Kafka's defaults, and the
+ * Helm chart's options for Flink.
  */
 final class HostSettings {
 

@@ -54,7 +54,10 @@ public final class JobCluster implements JobControl, AutoCloseable {
     return Optional.empty();
   }
 
-  /** Returns the directory in which Flink keeps a file for each checkpoint that ZooKeeper lists. */
+  /**
+   * Returns Flink's high-availability storage directory, which has a file for each checkpoint that
+   * is registered in ZooKeeper.
+   */
   public Path haStorage() {
     return directory.data("flink/state/ha");
   }

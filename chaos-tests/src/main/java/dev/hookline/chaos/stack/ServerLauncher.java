@@ -49,10 +49,10 @@ final class ServerLauncher {
   private final Path dist;
   private final DataDirectory directory;
 
-  /** The bootstrap servers. */
+  /** Kafka's bootstrap servers. */
   private final String kafka;
 
-  /** The admin port of each gateway that was started. */
+  /** The admin URL of each gateway that was started. */
   private final List<String> adminUrls = new ArrayList<>();
 
   ServerLauncher(Path dist, DataDirectory directory, String kafka) {

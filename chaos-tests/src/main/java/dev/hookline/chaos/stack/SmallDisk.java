@@ -69,7 +69,7 @@ public final class SmallDisk implements AutoCloseable {
     return written;
   }
 
-  /** Frees the space again. */
+  /** Frees the space that {@link #fill} took. All other files are kept. */
   public void empty() {
     try {
       Files.deleteIfExists(directory.resolve(FILLER));

@@ -33,7 +33,7 @@ public final class Ledger {
         FROM normalized_events"""));
   }
 
-  /** Fills the table again from the stored events. The job must be stopped. */
+  /** Rebuilds the ledger from {@code normalized_events}. The job must be stopped. */
   public static void refill(ClickHouseClient writer) {
     writer.execute(Sql.of("TRUNCATE TABLE chaos_ledger"));
     writer.execute(

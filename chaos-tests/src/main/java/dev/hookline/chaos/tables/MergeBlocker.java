@@ -5,8 +5,9 @@ import dev.hookline.clients.clickhouse.Sql;
 import java.util.List;
 
 /**
- * Keeps merges from removing duplicates before the checkers see them. {@code SYSTEM STOP MERGES}
- * does not survive a restart, so it instead lowers the tables' maximum merge size to one byte.
+ * Keeps ClickHouse's merges from removing duplicates before the checkers see them. It lowers the
+ * tables' maximum merge size to one byte, because {@code SYSTEM STOP MERGES} would not survive a
+ * restart.
  */
 public final class MergeBlocker {
 

@@ -38,8 +38,8 @@ public final class TablesReader {
           "events");
 
   /**
-   * The name of a pseudo-metric that holds the number of rows for a person and hour, if there is
-   * more than one.
+   * The name of a pseudo-metric that reports duplicate rows. Its value is the number of rows for a
+   * person and hour, and it is present only if there is more than one.
    */
   static final String ROWS = "rows";
 
@@ -116,7 +116,7 @@ public final class TablesReader {
     this.clickHouse = clickHouse;
   }
 
-  /** Reads all tables, each with its own query. */
+  /** Reads the tables and views with one query each, so the result is not an atomic snapshot. */
   public TableContents read() {
     return new TableContents(
         clickHouse.list(EVENTS.bind("table", "normalized_events"), EventRow.class),

@@ -1,4 +1,7 @@
-/** Reads ClickHouse's tables and the status, and keeps merges from hiding duplicates. */
+/**
+ * Reads ClickHouse's tables and Hookline's status report for the checkers, and keeps merges from
+ * hiding duplicates.
+ */
 @NullMarked
 package dev.hookline.chaos.tables;
 

@@ -68,8 +68,8 @@ public final class ChaosWorkload implements Supplier<ScheduledDelivery> {
   private static final int DEFERRED_PERCENT = 2;
 
   /**
-   * The percentage of deliveries that are sent in batches. Within each 100 deliveries, they are
-   * consecutive and go to one organisation.
+   * The percentage of deliveries that are sent in batches. Out of every 100 deliveries, this many
+   * in a row are batched, all for the same organisation.
    */
   private static final int BATCHED_PERCENT = 15;
 
@@ -202,8 +202,8 @@ public final class ChaosWorkload implements Supplier<ScheduledDelivery> {
   }
 
   /**
-   * Generates an Alertmanager notification that resolves one of ten alerts that started in the
-   * event's hour.
+   * Generates an Alertmanager notification that resolves an alert. The alert has one of ten
+   * fingerprints, and started at the beginning of the hour in which it is resolved.
    */
   private ExpectedEvent alert(String id) {
     Instant end = Instant.ofEpochMilli(times.next());
@@ -321,8 +321,8 @@ public final class ChaosWorkload implements Supplier<ScheduledDelivery> {
   }
 
   /**
-   * Returns the request as it would arrive through a second webhook that reports the same event.
-   * For GitHub it keeps its delivery id; for other sources it gets a new one.
+   * Returns the request as it would arrive through a second webhook that reports the same event. A
+   * GitHub request keeps its delivery id, and a request of any other source gets a new one.
    */
   private static Request fromSecondHook(DeliverySpec spec, Request request) {
     return switch (spec.source()) {

@@ -61,7 +61,10 @@ final class EventTimeGenerator {
     return millis > clock.millis() + 2 * DAY;
   }
 
-  /** Formats a time as GitHub does: without a zero fraction, in varying zones. */
+  /**
+   * Formats a time as GitHub does: in varying time zones, and with milliseconds only if they are
+   * not zero.
+   */
   String github(long millis) {
     ZoneOffset zone = random.nextInt(4) == 0 ? ZoneOffset.ofHours(2) : ZoneOffset.UTC;
     return (millis % SECOND == 0 ? WHOLE_SECONDS : MILLIS)

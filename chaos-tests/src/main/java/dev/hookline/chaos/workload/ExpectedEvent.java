@@ -8,8 +8,8 @@ import java.util.Map;
  * A generated body and the result that the job must produce for it.
  *
  * @param timeMillis the event time in the payload; 0 if it has none
- * @param person who is credited; empty for nobody
- * @param contributions the amount for each metric
+ * @param person the id of the person whose hourly activity the event counts for; empty for nobody
+ * @param contributions what the event adds to each of that person's metrics, by metric name
  */
 record ExpectedEvent(
     String source,

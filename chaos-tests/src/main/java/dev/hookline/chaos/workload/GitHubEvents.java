@@ -27,8 +27,8 @@ final class GitHubEvents {
   private static final long MAX_REVIEW_MILLIS = Duration.ofDays(2).toMillis();
 
   /**
-   * The number of repositories, which is so high that most deliveries of a short schedule are the
-   * first for their repository.
+   * The number of simulated repositories. It is high so that, in a short schedule, most deliveries
+   * are the first for their repository.
    */
   private static final int REPOSITORIES = 1_000;
 
@@ -49,8 +49,8 @@ final class GitHubEvents {
   }
 
   /**
-   * Generates an event that counts for an hourly metric. It is credited to a person, unless a bot
-   * caused it.
+   * Generates an event of a type that counts towards hourly activity. Nobody is credited if the
+   * event is a bot's, or if its time is far in the future.
    */
   ExpectedEvent counted(String id) {
     Play play = new Play(id);
@@ -160,8 +160,8 @@ final class GitHubEvents {
     }
 
     /**
-     * Generates a review. It is expected to have no latency if the author reviews their own pull
-     * request, or if it is dated before the pull request.
+     * Generates a review. No review latency is expected if the reviewer is the pull request's
+     * author, or if the review is dated before the pull request was opened.
      */
     ExpectedEvent review() {
       boolean ownReview = random.nextInt(10) == 0;

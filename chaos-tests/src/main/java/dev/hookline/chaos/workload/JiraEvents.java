@@ -84,7 +84,10 @@ final class JiraEvents {
     };
   }
 
-  /** Generates an event with a string in place of its issue. */
+  /**
+   * Generates an event that the job must reject, because its {@code issue} field is a string
+   * instead of an object.
+   */
   ExpectedEvent unreadable(String id) {
     ObjectNode body = next(id).body().put("issue", "a text where an object should be");
     String eventType = random.nextBoolean() ? CREATED : UPDATED;

@@ -3,7 +3,10 @@ package dev.hookline.chaos.workload;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/** Generates text with characters that forms, JSON or UTF-8 encode specially. */
+/**
+ * Generates text with characters that need escaping in URL-encoded forms or JSON, or that take
+ * several bytes in UTF-8.
+ */
 final class RandomText {
 
   private static final List<String> FRAGMENTS =

@@ -76,8 +76,8 @@ final class SimulatedBodies {
   }
 
   /**
-   * Returns the most recent body of an event type. The delivery id is added to it, so that no two
-   * bodies are equal.
+   * Returns the simulator's most recent body of an event type, with random text in its text fields.
+   * The delivery id is added as a field, so that no two deliveries have the same body.
    */
   ObjectNode latest(String eventType, String deliveryId) {
     try {

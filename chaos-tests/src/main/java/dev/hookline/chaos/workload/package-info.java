@@ -1,4 +1,4 @@
-/** Generates seeded deliveries together with their expected results. */
+/** Generates deliveries from a random seed, together with what Hookline must store for each. */
 @NullMarked
 package dev.hookline.chaos.workload;
 

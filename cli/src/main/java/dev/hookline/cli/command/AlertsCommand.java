@@ -32,7 +32,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code hookline alerts}. */
+/** {@code hookline alerts}: shows the state of the alert rules, or previews the messages of one. */
 @Command(
     name = "alerts",
     description = "List the alert rules, or test one without sending anything.")
@@ -136,9 +136,9 @@ public final class AlertsCommand extends InstallationCommand {
     }
 
     /**
-     * Runs the rule a second time, and returns whether it produces only messages whose ids are not
-     * in {@code firstIds}. Such a rule would alert again on every run. The method sleeps for a
-     * second first, so that ClickHouse's {@code now()} has changed.
+     * Runs the rule a second time, and returns whether all message ids differ from {@code
+     * firstIds}. Such a rule would alert again on every run. Returns false if either run has no
+     * messages. Sleeps for a second first, so that ClickHouse's {@code now()} has changed.
      */
     boolean changesAllIds(RuleQuery query, Set<UUID> firstIds) throws InterruptedException {
       if (firstIds.isEmpty()) {

@@ -25,9 +25,10 @@ public final class ApiOptions {
   private Optional<Path> file = Optional.empty();
 
   /**
-   * Loads the settings for the providers' APIs, by default from {@code apis.yaml}. If they contain
-   * no credentials for GitHub or GitLab as the {@code source}, those stored by {@code hookline
-   * connect} are used.
+   * Loads the settings for the providers' APIs, by default from {@code apis.yaml}. Missing
+   * credentials are taken from the connection that {@code hookline connect} has stored, if exactly
+   * one matches. That is a GitLab connection if {@code source} is {@code gitlab}, and a GitHub
+   * connection otherwise.
    */
   public ApiConfig load(CliContext context, String source) {
     ApiConfig config =

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code hookline audit}. */
+/** {@code hookline audit}: verifies that ClickHouse counts each event in Kafka exactly once. */
 @Command(
     name = "audit",
     description = "Compare Kafka with ClickHouse, and recount the metrics.",

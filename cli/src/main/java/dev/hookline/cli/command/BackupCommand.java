@@ -16,7 +16,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code hookline backup}. */
+/** {@code hookline backup}: makes a full or incremental ClickHouse backup, or lists the backups. */
 @Command(
     name = "backup",
     description = "Back up ClickHouse to a folder or to S3, or list the backups.",

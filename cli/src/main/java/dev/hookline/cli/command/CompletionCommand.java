@@ -6,7 +6,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** {@code hookline completion}. */
+/** {@code hookline completion}: prints the shell completion script that picocli generates. */
 @Command(
     name = "completion",
     description = "Print the tab completion script for bash and zsh.",

@@ -20,7 +20,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code hookline erase}. */
+/**
+ * {@code hookline erase}: irreversibly replaces a person's logins, names and e-mail addresses with
+ * placeholders, after showing a preview.
+ */
 @Command(
     name = "erase",
     description = "Replace a person's logins, names and addresses with placeholders.",

@@ -7,8 +7,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /**
- * The base class of commands that can run against any installation. It provides the {@code
- * --installation} and {@code --help} options.
+ * The base class of commands that connect to an installation, whether local or remote. It provides
+ * the {@code --installation} and {@code --help} options.
  */
 @Command(mixinStandardHelpOptions = true)
 public abstract class InstallationCommand implements Callable<Integer> {

@@ -40,7 +40,8 @@ public final class InstallationOption {
   }
 
   /**
-   * Loads the file that the user has named, or else the file of the local stack.
+   * Loads the installation named by {@code --installation} or {@code HOOKLINE_INSTALLATION}, or
+   * else the local stack.
    *
    * @throws HooklineException when the file cannot be used, or none is named and no stack is up
    */

@@ -20,7 +20,10 @@ import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code hookline migrate}. */
+/**
+ * {@code hookline migrate}: creates or updates the ClickHouse schema, the Kafka topics and the
+ * user-defined tables.
+ */
 @Command(
     name = "migrate",
     description = "Migrate the schema, create the topics, and apply conf/tables.",

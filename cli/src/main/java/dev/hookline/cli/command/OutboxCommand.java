@@ -22,7 +22,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code hookline outbox}. */
+/** {@code hookline outbox}: inspects, retries or drops the outgoing messages in PostgreSQL. */
 @Command(
     name = "outbox",
     description = "List, show, retry or drop outgoing messages.",

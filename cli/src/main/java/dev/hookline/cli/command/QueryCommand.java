@@ -18,7 +18,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code hookline query}. */
+/**
+ * {@code hookline query}: runs one read-only SQL statement in ClickHouse, and prints the result.
+ */
 @Command(
     name = "query",
     description = "Run one SQL statement as the read-only analyst user.",
@@ -81,9 +83,8 @@ public final class QueryCommand extends InstallationCommand {
   }
 
   /**
-   * Returns a client for ClickHouse's auditor user. If the analyst user has a lower {@code
-   * max_memory_usage_for_user}, as on the local stack, the client's queries are limited to that
-   * much memory.
+   * Returns a client for ClickHouse's auditor user, whose queries may use no more memory than the
+   * analyst user's {@code max_memory_usage_for_user}, if that is set.
    */
   private static ClickHouseClient limitedAuditor(Installation installation) {
     Sql limit = Sql.of("SELECT getSetting('max_memory_usage_for_user')");

@@ -21,7 +21,10 @@ import java.util.Locale;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code hookline rebuild}. */
+/**
+ * {@code hookline rebuild}: reads the stored payloads again to correct the objects and the typed
+ * tables.
+ */
 @Command(
     name = "rebuild",
     description = "Rebuild the objects and the typed tables from the stored payloads.",

@@ -23,7 +23,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code hookline reconcile}. */
+/** {@code hookline reconcile}: recovers the webhooks from GitHub or GitLab that never arrived. */
 @Command(
     name = "reconcile",
     description = "Find the deliveries that never arrived, and have them sent again.",

@@ -30,7 +30,10 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code hookline recover}. */
+/**
+ * {@code hookline recover}: repairs the data after a loss. It stops the job, optionally restores a
+ * backup, and restarts the job without state so that it reads Kafka again.
+ */
 @Command(
     name = "recover",
     description = "Make all views correct again after data or state was lost.",

@@ -26,7 +26,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code hookline rejects}. */
+/** {@code hookline rejects}: inspects, replays or drops the events that the job could not count. */
 @Command(
     name = "rejects",
     description = "List, show, replay or drop rejected events and conflicts.",

@@ -23,7 +23,9 @@ import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code hookline status}. */
+/**
+ * {@code hookline status}: reports the health of the components and whether the data is complete.
+ */
 @Command(
     name = "status",
     description = "Show what is running, and whether the data is complete.",
@@ -80,8 +82,8 @@ public final class StatusCommand extends JsonCommand {
   }
 
   /**
-   * Adds warnings about stored events whose payload, id or time could not be read. The queries are
-   * not part of {@link Status}, because the web page reads that every second.
+   * Adds warnings about stored events whose payload, id or time could not be read. These checks are
+   * not part of {@link Status}, because the web page polls the status every second.
    */
   private static void warnOfUnreadableData(
       Status status, Installation installation, List<String> warnings) {

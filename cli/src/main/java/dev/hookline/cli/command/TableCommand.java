@@ -17,7 +17,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code hookline table}. */
+/**
+ * {@code hookline table}: drafts the definition of a typed table from a source's stored payloads.
+ */
 @Command(
     name = "table",
     description = "Draft the YAML definition of a typed table.",

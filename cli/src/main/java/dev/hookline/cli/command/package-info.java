@@ -1,4 +1,4 @@
-/** The sub-commands of {@code hookline}: one class each, named after the command. */
+/** The subcommands of {@code hookline}, with their shared options and helpers. */
 @NullMarked
 package dev.hookline.cli.command;
 

@@ -56,10 +56,13 @@ final class AppSetup {
     this.environment = environment;
   }
 
-  /** The {@code app} section of a connection file, with the URL of the App's installation page. */
+  /**
+   * The {@code app} section of a connection file. It holds the URL of the GitHub page where the
+   * user installs the App.
+   */
   public record App(String installPage) {}
 
-  /** Lets the user create the App in a browser, and stores it. */
+  /** Lets the user create the GitHub App in a browser, and stores its credentials. */
   void create(boolean personal, int port, Duration timeout)
       throws IOException, InterruptedException {
     AppManifest manifest = new AppManifest(AppManifest.serverOf(api), owner, personal, hookUrl());

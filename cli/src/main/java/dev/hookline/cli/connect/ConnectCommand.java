@@ -9,7 +9,7 @@ import java.util.Map;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
-/** {@code hookline connect}. */
+/** {@code hookline connect}: sets up a sender's webhooks, with one subcommand for each source. */
 @Command(
     name = "connect",
     description = "Connect GitHub, GitLab, Jira or another source of events.",

@@ -2,7 +2,6 @@ package dev.hookline.cli.connect;
 
 import picocli.CommandLine.Command;
 
-/** {@code hookline connect flux}. */
 @Command(name = "flux", description = "Generate the secret and the manifests for Flux.")
 final class ConnectFluxCommand extends ConnectSecretCommand {
   ConnectFluxCommand() {

@@ -132,8 +132,9 @@ public class ConnectGitHubCommand extends InstallationCommand {
   }
 
   /**
-   * Lets a subclass connect GitHub with an API token instead of a GitHub App. Returns the exit
-   * code, or empty to continue with the setup of the App. The default returns empty.
+   * Lets a subclass connect GitHub with an API token instead of a GitHub App. It is called only if
+   * a token is known, no App exists yet, and {@code --url} is not given. Returns the exit code, or
+   * empty (the default) to set up an App after all.
    */
   protected OptionalInt connectWithToken(
       ConnectSession connection, URI api, String owner, Secret token, Duration timeout)

@@ -64,8 +64,8 @@ public abstract class ConnectSecretCommand extends InstallationCommand {
   }
 
   /**
-   * Returns the description of a user-defined custom source, keyed by the source's name. The map is
-   * empty for other sources.
+   * Returns a map from the source's name to its description if this command connects a custom
+   * source from the user's YAML file, and an empty map otherwise.
    */
   Map<String, SourceDescription> descriptions() {
     return Map.of();
@@ -138,7 +138,10 @@ public abstract class ConnectSecretCommand extends InstallationCommand {
     }
   }
 
-  /** {@code hookline connect gitlab}. */
+  /**
+   * {@code hookline connect gitlab}: stores a webhook secret and, if configured, an API token for
+   * the worker.
+   */
   @Command(
       name = "gitlab",
       description = "Generate the token of a GitLab webhook.",
@@ -185,7 +188,7 @@ public abstract class ConnectSecretCommand extends InstallationCommand {
     }
   }
 
-  /** {@code hookline connect jira}. */
+  /** {@code hookline connect jira}: prints the URL and secret to enter in Jira's webhook form. */
   @Command(name = "jira", description = "Generate the secret of a Jira webhook.")
   public static class Jira extends ConnectSecretCommand {
     protected Jira() {
@@ -255,7 +258,7 @@ public abstract class ConnectSecretCommand extends InstallationCommand {
     }
   }
 
-  /** {@code hookline connect gitea}. */
+  /** {@code hookline connect gitea}: prints the webhook URL and secret for Gitea or Forgejo. */
   @Command(name = "gitea", description = "Generate the secret of a Gitea or Forgejo webhook.")
   public static class Gitea extends ConnectSecretCommand {
     protected Gitea() {

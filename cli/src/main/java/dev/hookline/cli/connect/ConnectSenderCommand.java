@@ -24,7 +24,10 @@ import picocli.CommandLine;
 import picocli.CommandLine.Help;
 import picocli.CommandLine.Option;
 
-/** Connects a sender that may issue its secrets itself, such as Stripe. */
+/**
+ * A {@code connect} subcommand with the {@code --secret} option, for senders such as Stripe that
+ * issue the webhook secret themselves.
+ */
 class ConnectSenderCommand extends ConnectSecretCommand {
 
   static final String INSTRUCTIONS =
@@ -133,7 +136,8 @@ class ConnectSenderCommand extends ConnectSecretCommand {
 
   /**
    * Carries over the stored {@code redact} list, so that adding a secret does not turn off the
-   * redaction.
+   * redaction. Fails if the list is part of a complete description from {@code connect custom},
+   * which would be overwritten.
    */
   @Override
   protected ObjectNode sections(ConnectSession connection) {

@@ -37,8 +37,8 @@ import java.util.UUID;
 
 /**
  * The state of a {@code connect} command while it connects one source of one organisation to an
- * installation. It holds a file lock, so that concurrent commands cannot create two secrets or two
- * Apps.
+ * installation. It holds a file lock, so that concurrent commands cannot each create a secret or a
+ * GitHub App for that source.
  */
 public final class ConnectSession implements AutoCloseable {
 
@@ -153,7 +153,10 @@ public final class ConnectSession implements AutoCloseable {
     return store.webhook(key).map(ConnectionStore.Webhook::secrets).orElse(List.of());
   }
 
-  /** Returns the description that {@code connect custom} has stored, as it was written. */
+  /**
+   * Returns the source description that {@code connect custom} has stored. It is not merged with a
+   * shipped description, so it may contain only {@code redact}.
+   */
   Optional<SourceDescription> description() {
     return store.read(key, ConnectedSecrets.DESCRIPTION, SourceDescription.class);
   }
@@ -196,8 +199,9 @@ public final class ConnectSession implements AutoCloseable {
   }
 
   /**
-   * Waits until a local gateway has loaded the stored secrets. For a remote gateway, it tells the
-   * user which file to copy, and does not wait.
+   * Waits until the gateway has loaded the stored secrets, and fails after 30 seconds. If the
+   * gateway does not read the connection store directly ({@link #local()}), tells the user which
+   * file to copy instead of waiting.
    *
    * @return whether the gateway has loaded the secrets
    */
@@ -248,8 +252,8 @@ public final class ConnectSession implements AutoCloseable {
   }
 
   /**
-   * Fetches JSON from one of the installation's servers. Returns a {@link MissingNode} if the
-   * request fails.
+   * Fetches JSON from one of the installation's servers, ignoring the HTTP status. Returns a {@link
+   * MissingNode} if the server is unreachable or the response is not JSON.
    */
   public static JsonNode get(URI server, String path) {
     try {

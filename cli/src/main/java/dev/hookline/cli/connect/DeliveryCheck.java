@@ -37,7 +37,7 @@ final class DeliveryCheck {
   private String problem = "";
 
   /**
-   * Creates a check.
+   * Creates a check for the App that sends its webhooks to {@code hookUrl}.
    *
    * @param isAnyStored tests whether ClickHouse has stored any of the given event ids
    * @param log receives each new diagnosis

@@ -61,7 +61,7 @@ final class ManifestServer implements AutoCloseable {
     return "http://127.0.0.1:" + server.getAddress().getPort();
   }
 
-  /** Waits until the App is stored. */
+  /** Waits until GitHub has created the App and its credentials are stored. */
   void await(Duration timeout) throws InterruptedException {
     try {
       created.get(timeout.toMillis(), TimeUnit.MILLISECONDS);

@@ -3,7 +3,10 @@ package dev.hookline.cli.connect;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** Validates the base address of a server, and removes its trailing slashes. */
+/**
+ * Validates a server's base URL, which must use HTTPS unless the host is local. Removes trailing
+ * slashes, and a path from {@code /webhooks} onwards.
+ */
 final class PublicUrlConverter implements ITypeConverter<String> {
   private static final String PATH = "(:\\d{1,5})?(/[\\w.~/-]*)?";
 

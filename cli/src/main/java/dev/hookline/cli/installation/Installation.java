@@ -50,7 +50,7 @@ import java.util.function.Consumer;
  * @param flink the REST API of each JobManager
  * @param tables the directory with the definitions of the user's tables
  * @param backup where ClickHouse stores its backups
- * @param erasure where erasures are recorded outside ClickHouse
+ * @param erasure where erasures of personal data are recorded outside ClickHouse
  * @param worker the worker's URL, which serves {@code /readyz}
  * @param console the URL of the web page
  * @param gatewayConfig the gateway's settings file, whose secrets are needed to sign webhooks
@@ -193,8 +193,8 @@ public record Installation(
   }
 
   /**
-   * Returns a filter that detects payloads which name a person whose data was erased. Commands use
-   * it before they print a payload from Kafka or from the outbox.
+   * Returns a filter that detects erased people in payloads. Commands use it before they print a
+   * payload from Kafka or from the outbox.
    */
   public ErasureFilter erasureFilter() {
     return new ErasureFilter(analyst(), erasure);
@@ -271,7 +271,7 @@ public record Installation(
   /**
    * Returns the secret that signs an organisation's webhooks.
    *
-   * @param environment the variables that the gateway's file refers to
+   * @param environment the variables that the gateway's settings file refers to
    * @return a dummy value if no secret is configured, so that the gateway rejects the request
    * @throws HooklineException if {@code gatewayConfig} is not set, or the file is invalid
    */
@@ -283,8 +283,8 @@ public record Installation(
   }
 
   /**
-   * Returns an organisation's settings from the gateway's file, including the secrets that {@code
-   * hookline connect} has stored. An unknown organisation is returned without secrets.
+   * Returns an organisation's section of the gateway's settings file, including the secrets that
+   * {@code hookline connect} has stored. An unknown organisation is returned without secrets.
    *
    * @throws HooklineException if {@code gatewayConfig} is not set, or the file is invalid
    */

@@ -58,8 +58,9 @@ public final class InstallationMigrator {
   }
 
   /**
-   * Records that the previous database was lost, if the Flink job has read records before the new
-   * one was created. Returns the advice to run a recovery in that case, and empty otherwise.
+   * Checks whether a newly created database replaces a lost one, which is the case if the Flink job
+   * has already committed Kafka offsets. If so, records the loss in ClickHouse and returns the
+   * advice to run a recovery.
    */
   private static Optional<String> markIfLost(Installation installation) {
     try (WebhookLog log = new WebhookLog(installation.kafka())) {

@@ -38,7 +38,7 @@ final class DeliverySource {
    * Creates a source of deliveries for one organisation and one provider.
    *
    * @param keepTimes whether to send each body unchanged; if false, its timestamps are shifted so
-   *     that the event is one minute old
+   *     that the event is one minute old, except for a custom source
    */
   DeliverySource(Provider provider, String org, boolean keepTimes) {
     this.provider = provider;

@@ -90,7 +90,7 @@ final class ResponseCounts {
     return lines;
   }
 
-  /** Returns whether at least this many requests were sent, and none of them got a response. */
+  /** Returns whether at least {@code requests} deliveries were sent, and none got a response. */
   boolean hasNoResponseAfter(int requests) {
     return sent >= requests && unanswered() == sent;
   }

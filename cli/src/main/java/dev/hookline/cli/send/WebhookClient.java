@@ -41,7 +41,7 @@ public final class WebhookClient {
     this(gateway, GITHUB_TIMEOUT);
   }
 
-  /** Creates a client with a timeout from the start of a request to the end of its response. */
+  /** Creates a client whose timeout applies to a whole request, including reading the response. */
   public WebhookClient(URI gateway, Duration timeout) {
     this.gateway = gateway;
     this.timeout = timeout;

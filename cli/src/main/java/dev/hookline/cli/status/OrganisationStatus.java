@@ -67,8 +67,8 @@ public record OrganisationStatus(
   }
 
   /**
-   * Returns the names of the organisations, sorted by the most missed deliveries and then by the
-   * most recent delivery.
+   * Returns the names of the organisations, those with the most missed deliveries first. Ties go to
+   * the one with the most recent delivery.
    *
    * @param withDemo whether to include organisations that have no events and only the demo's
    *     secrets
@@ -92,9 +92,8 @@ public record OrganisationStatus(
   }
 
   /**
-   * Returns how many of the organisation's deliveries the provider has logged but Hookline is
-   * missing, or -1 if none of its webhooks has been checked with {@code hookline reconcile} or by
-   * the worker.
+   * Returns the number of deliveries that are in the provider's log but not in Hookline. Returns -1
+   * if none of the organisation's webhooks has been reconciled yet.
    */
   long missed(String org) {
     return hooks.stream()
@@ -104,7 +103,7 @@ public record OrganisationStatus(
         .orElse(-1);
   }
 
-  /** Returns one line for each secret. */
+  /** Returns a line for each webhook secret, with its name, last use and expiry. */
   List<String> secrets() {
     List<String> lines = new ArrayList<>();
     for (JsonNode secret : gatewaySettings.path("secrets")) {

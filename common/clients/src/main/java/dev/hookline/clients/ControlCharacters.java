@@ -10,9 +10,9 @@ import java.io.Reader;
 import java.util.regex.Pattern;
 
 /**
- * Removes or escapes the characters with which untrusted text, such as a payload, could control a
- * terminal or reorder a line. These are the C0 and C1 controls, DEL, and Unicode's bidirectional
- * controls and line and paragraph separators.
+ * Makes untrusted text, such as a payload, safe to print by replacing or escaping the characters
+ * that could control a terminal or reorder a line. These are the C0 and C1 controls, DEL, and
+ * Unicode's bidirectional controls and line and paragraph separators.
  */
 public final class ControlCharacters {
   private static final String ALL =

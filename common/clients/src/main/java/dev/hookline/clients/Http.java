@@ -76,8 +76,8 @@ public final class Http {
   public record StreamedResponse(int status, Map<String, String> headers, InputStream body) {}
 
   /**
-   * Sends a GET to a server of the installation, without a proxy, and reads at most 4 MiB of the
-   * response body.
+   * Sends a GET to a server of the installation, without a proxy, and with the server's bearer
+   * token if {@link HttpCredentials} has one. The response body is silently truncated at 4 MiB.
    *
    * @param timeout how long each read from the socket may take
    */

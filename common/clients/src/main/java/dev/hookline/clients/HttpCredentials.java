@@ -37,7 +37,7 @@ public final class HttpCredentials {
     worker.ifPresent(address -> TOKENS.put(address.getAuthority(), authorization));
   }
 
-  /** Uses mutual TLS for each later connection to Flink's REST API. */
+  /** Registers the client certificate for later connections to Flink's REST API (mutual TLS). */
   public static void useCertificate(URI flink, StackCredentials credentials) {
     CERTIFICATES.put(flink.getAuthority(), credentials);
   }

@@ -71,8 +71,8 @@ record Binder(References references) {
   }
 
   /**
-   * Converts a section in {@link Setting#shorthand} form, which is a single value, to a map with
-   * that value under the section's first key.
+   * Expands the {@link Setting#shorthand} form {@code section: x} to {@code section: {firstKey:
+   * x}}. A section that is already a map is returned unchanged.
    */
   private static Map<?, ?> expandShorthand(String path, Object node, List<String> knownKeys) {
     if (node.equals(NOT_SET)) {

@@ -17,15 +17,16 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Stores the connections to senders that {@code hookline connect} sets up, and that the gateway,
- * the worker and the commands read. Each connection is one settings file, {@code ORG.SOURCE.yaml},
- * which only its owner can read and which is replaced atomically.
+ * Stores the settings of each connected sender, such as its webhook secrets. {@code hookline
+ * connect} writes them, and the gateway, the worker and the commands read them. Each connection is
+ * one file, {@code ORG.SOURCE.yaml}, which only its owner can read and which is replaced
+ * atomically.
  *
  * @param directory may not exist yet
  */
 public record ConnectionStore(Path directory) {
 
-  /** The environment variable that tells the gateway and the worker where the directory is. */
+  /** The environment variable that gives the gateway and the worker the store's directory. */
   public static final String VARIABLE = "HOOKLINE_CONNECTIONS";
 
   private static final String DEMO_SECRET = "demo-secret";
@@ -41,7 +42,8 @@ public record ConnectionStore(Path directory) {
    * @param url the gateway's public address; empty if it has none
    * @param previous the secret that a rotation has replaced
    * @param revision a random id that {@code hookline connect} renews when it changes the secrets or
-   *     saves a custom source. It is part of the names under which the gateway lists the secrets.
+   *     saves a custom source. Metrics and {@code hookline status} use it to name a secret, as in
+   *     {@code connect-REVISION-1}.
    */
   public record Webhook(
       @Setting(min = "1") List<Secret> secrets,
@@ -49,7 +51,7 @@ public record ConnectionStore(Path directory) {
       Optional<PreviousSecret> previous,
       @Setting("0") String revision) {}
 
-  /** A secret that the gateway accepts only before {@code until}. */
+  /** The old secret after a rotation. The gateway still accepts it before {@code until}. */
   public record PreviousSecret(Secret value, Instant until) {}
 
   /**
@@ -125,7 +127,10 @@ public record ConnectionStore(Path directory) {
     }
   }
 
-  /** Creates or replaces a connection's file, and calls {@link #replaceDemoSecrets} first. */
+  /**
+   * Creates or replaces a connection's file. It first disables the demo's publicly known webhook
+   * secrets: see {@link #replaceDemoSecrets}.
+   */
   public void write(Key key, JsonNode sections) {
     replaceDemoSecrets();
     writeFile(file(key, "yaml"), sections);

@@ -8,14 +8,14 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rejects the requests that a web page of another site makes a browser send to this server, either
- * across origins or by pointing its own host name at the server (DNS rebinding).
+ * Protects a server from other sites' web pages in a user's browser. It rejects cross-origin
+ * requests, except for following a link. To prevent DNS rebinding, it also rejects an unknown name
+ * in the {@code Host} header.
  *
- * <p>The {@code Host} header may always be an IP address or a name without a dot, because no other
- * site can own such a name. That covers {@code localhost}, and the probes and service names of
- * Kubernetes.
+ * <p>IP addresses and names without a dot are always allowed, because no other site can own them.
+ * So {@code localhost}, Kubernetes probes and short service names need no configuration.
  *
- * @param allowedHosts further host names, without a port
+ * @param allowedHosts the other names that the {@code Host} header may have, without a port
  */
 public record HostCheck(List<String> allowedHosts) {
 

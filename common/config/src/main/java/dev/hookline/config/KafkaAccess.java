@@ -48,7 +48,7 @@ public final class KafkaAccess implements Serializable {
    *
    * @param setting the setting that names the file, for error messages
    * @param file the path; null or blank gives {@link #NONE}
-   * @throws SettingException with the file and the invalid property
+   * @throws SettingException if the file cannot be read, or has an invalid or forbidden property
    */
   public static KafkaAccess read(String setting, String file) {
     if (file == null || file.isBlank()) {

@@ -6,10 +6,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Resolves the references in a value. {@code ${NAME}} and {@code ${NAME:-default}} read an
- * environment variable, {@code ${file:PATH}} reads a file. If {@code NAME_FILE} is set, the
- * variable's value is the content of that file. A doubled dollar sign escapes a reference. As in a
- * shell, the default also applies to an empty variable.
+ * Resolves the references in a setting's value. {@code ${NAME}} and {@code ${NAME:-default}} read
+ * an environment variable, {@code ${file:PATH}} reads a file. If the variable {@code NAME_FILE} is
+ * set, {@code ${NAME}} reads the file at that path. A doubled dollar sign escapes a reference. As
+ * in a shell, the default also applies to an empty variable.
  *
  * @param directory the base of relative paths
  */

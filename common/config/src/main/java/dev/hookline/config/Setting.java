@@ -7,8 +7,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Declares the default and limits of a record component that {@link Settings} binds. Values use the
- * file's syntax, such as {@code 8s}.
+ * Declares the default and limits of a record component that {@link Settings} binds. Values are
+ * written as in the YAML file, such as {@code 8s}.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

@@ -16,7 +16,8 @@ final class SettingFile {
   /**
    * Reads the whole file.
    *
-   * @param setting the setting that names the file; empty if the file was named on the command line
+   * @param setting the setting that holds the file's path, for error messages; empty if there is
+   *     none
    * @throws SettingException if the file is unreadable, larger than 1 MiB or not UTF-8
    */
   static String read(String setting, Path file) {
@@ -38,7 +39,7 @@ final class SettingFile {
   /**
    * Reads a single value, such as a secret, and strips surrounding whitespace.
    *
-   * @throws SettingException also if the file is empty
+   * @throws SettingException if the file is blank, or if {@link #read} fails
    */
   static String readValue(String setting, Path file) {
     String value = read(setting, file).strip();

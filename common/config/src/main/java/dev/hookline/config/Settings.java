@@ -82,7 +82,8 @@ public final class Settings {
    * Parses a YAML file, and returns what {@code reader} makes of it. Keys are not validated, and
    * references such as {@code ${NAME}} are not resolved.
    *
-   * @param reader gets maps, lists and strings; a key without a value has an empty string
+   * @param reader gets the top-level mapping, whose values are maps, lists and strings; a key
+   *     without a value maps to an empty string
    * @throws SettingException if the file is not a YAML mapping, or if the reader throws an {@link
    *     IllegalArgumentException}. If the reader's message starts with the path of a setting, the
    *     setting's line number is added.

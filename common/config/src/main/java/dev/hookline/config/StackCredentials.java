@@ -18,8 +18,8 @@ import javax.net.ssl.TrustManagerFactory;
  */
 public record StackCredentials(Path directory) {
   /**
-   * The environment variable with the path of the credentials directory. It is not a key in the
-   * settings files, because files that a user has kept from an older release would lack that key.
+   * The environment variable with the path of the credentials directory. A variable is used instead
+   * of a setting, because settings files kept from an older release would lack the setting.
    */
   public static final String VARIABLE = "HOOKLINE_CREDENTIALS";
 
@@ -38,7 +38,7 @@ public record StackCredentials(Path directory) {
         .map(path -> new StackCredentials(Path.of(path)));
   }
 
-  /** Returns the file with the bearer token for the worker and the admin port. */
+  /** Returns the file with the bearer token for the worker's API and the gateway's admin port. */
   public Path adminToken() {
     return directory.resolve("admin-token");
   }

@@ -27,8 +27,8 @@ record ValueType<T>(String description, String example, Function<String, T> pars
       new ValueType<>("a whole number", "", Integer::valueOf);
 
   /**
-   * The supported types. Only a Comparable type can have a {@link Setting#min} or {@link
-   * Setting#max}.
+   * The parser for each Java type that a setting may have, apart from enums. Only a Comparable type
+   * can have a {@link Setting#min} or {@link Setting#max}.
    */
   static final Map<Class<?>, ValueType<?>> ALL =
       Map.ofEntries(
@@ -64,7 +64,7 @@ record ValueType<T>(String description, String example, Function<String, T> pars
   /**
    * Parses and validates a value.
    *
-   * @param text empty for the default
+   * @param text the configured value; if it is empty, the setting's default is used
    * @throws SettingException if the value is missing, malformed or out of range
    */
   T read(String path, String text, Setting setting) {

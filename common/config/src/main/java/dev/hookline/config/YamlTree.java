@@ -16,9 +16,9 @@ import java.util.regex.Pattern;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
 
 /**
- * A YAML file as maps, lists and strings, with the line of each value. It rejects aliases and tags,
- * because the parser would silently read {@code *-prod} as {@code -prod}, and {@code !staging} as
- * an empty value.
+ * A YAML file as maps, lists and strings, with the line number of each value. It rejects aliases
+ * and custom tags, because the parser would silently read {@code *-prod} as {@code -prod}, and
+ * {@code !staging} as an empty value.
  */
 final class YamlTree {
 
@@ -33,7 +33,7 @@ final class YamlTree {
   private final Map<String, Integer> lineByPath = new HashMap<>();
   private final Object root;
 
-  /** Parses a file, or throws a {@link SettingException} with the line. */
+  /** Parses YAML text, and throws a {@link SettingException} if it is invalid. */
   YamlTree(String yaml) {
     try (YAMLParser parser = YAML.createParser(yaml)) {
       root = parser.nextToken() == null ? Binder.NOT_SET : node("", parser);
@@ -52,8 +52,8 @@ final class YamlTree {
   }
 
   /**
-   * Returns {@code line N} for an error message that starts with the path of a setting in this
-   * file, and an empty string for any other message. The longest matching path is used.
+   * Returns the line that an error message is about, such as {@code line 12}. The message must
+   * start with the path of a setting in this file; otherwise the result is empty.
    */
   String lineOf(String message) {
     return lineByPath.keySet().stream()

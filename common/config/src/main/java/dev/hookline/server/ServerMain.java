@@ -10,7 +10,10 @@ import java.util.function.Consumer;
  * prints one line and exits with an error code.
  */
 public final class ServerMain {
-  /** The exit code of a server that cannot start or continue. */
+  /**
+   * The exit code of a server that cannot start or continue, unless the cause is an invalid
+   * setting.
+   */
   public static final int EXIT_FAILED = 1;
 
   private static final int EXIT_INVALID_SETTING = 2;

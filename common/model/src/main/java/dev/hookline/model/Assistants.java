@@ -6,16 +6,18 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Finds the AI assistant that a git trailer such as {@code Co-authored-by} names. The result is
- * always a name from a fixed list, never text from the message.
+ * Detects which AI assistant helped with a change, from a trailer such as {@code Co-authored-by} in
+ * a commit message or a pull request's description. The result is always a name from a fixed list,
+ * never text from the message.
  */
 final class Assistants {
   /**
    * An assistant and the patterns that recognise it in lower-case text.
    *
-   * @param isFirstName whether people have this name too, so the name alone is not enough
+   * @param isFirstName whether a person could have the same name, as with Claude. The name alone
+   *     then does not identify the assistant in a trailer that may credit a person
    * @param word matches its name at the start of a trailer's value
-   * @param address matches the addresses that it signs with
+   * @param address matches its email addresses
    */
   private record Assistant(String name, boolean isFirstName, Pattern word, Pattern address) {}
 
@@ -63,8 +65,8 @@ final class Assistants {
           "\\[bot]| \\d| <noreply@(anthropic|google|openai)\\.com>|[ -](code|cli|agent|ai|assistant|swe|autofix|opus|sonnet|haiku)\\b");
 
   /**
-   * Matches what may follow the end of an assistant's name, such as the colon in {@code
-   * Claude:claude-opus-4}.
+   * Matches the delimiter after an assistant's name, such as the colon in {@code
+   * Claude:claude-opus-4} or the end of the text.
    */
   private static final Pattern END = Pattern.compile("\\.?$|[:/,\\]]|-\\d| ?[(<]| (via|in) ");
 

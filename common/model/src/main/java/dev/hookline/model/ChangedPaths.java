@@ -7,7 +7,7 @@ import java.util.TreeSet;
 /**
  * Collects the paths of the files that a commit changed, up to a maximum total length. Beyond that
  * length, the deepest paths are shortened to their directories, such as {@code src/a/B.java} to
- * {@code src/a/}. Each changed file's path therefore starts with one of the entries.
+ * {@code src/a/}. No file is dropped: the result holds either its path or a directory above it.
  */
 public final class ChangedPaths {
   /** The maximum total length of one commit's paths. */

@@ -4,7 +4,8 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * A commit that is listed in a push to a branch. It has the same event id as the push.
+ * A commit that is listed in a push to a branch. It has the same event id as the push, unless the
+ * worker had to {@linkplain Push#FETCHED_COMMITS_PREFIX fetch} it.
  *
  * @param sha id of the commit
  * @param position position in the push, from 1 for the oldest

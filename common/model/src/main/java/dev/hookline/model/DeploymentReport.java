@@ -5,7 +5,7 @@ import java.time.Instant;
 /**
  * A deployment that was reported to Hookline, through its API or by {@linkplain FluxReportIds
  * Flux}. Of several reports with the same id the newest wins, except that a withdrawal (status
- * {@code void}) always wins. A retried report keeps the time at which it was first received.
+ * {@code void}) always wins. A retry of an earlier report does not count as newer.
  *
  * @param id the sender's id, unique in the organisation
  * @param repository full name, such as {@code acme/orders}; empty if not reported

@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
  * @param payloadHashes strings in the deployment's custom payload that look like commit hashes
  * @param deploymentCreatedAt when the deployment was created
  * @param url page of the deployment, such as its log
- * @param pullRequestRunAt the start of the deploying CI run; set only if a pull request triggered
- *     that run
+ * @param pullRequestRunAt when the CI run that deploys started; null unless a pull request
+ *     triggered that run
  * @param workflow name of the CI workflow that deploys; may be empty
  * @param job name of the CI job that deploys; may be empty
  */

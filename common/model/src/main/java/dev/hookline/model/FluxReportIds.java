@@ -18,8 +18,8 @@ public final class FluxReportIds {
   public static final String SOURCE = "flux";
 
   /**
-   * The length of an id's prefix with the day and the hash of the Flux target, such as {@code
-   * 20261102-3f9c2ab1c0de}.
+   * The length of an id without its time of day, such as {@code 20261102-3f9c2ab1c0de}. All reports
+   * for one Flux target on one day share this prefix.
    */
   public static final int PREFIX_LENGTH = 21;
 

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param service service, as the provider names it
  * @param urgency {@code high} or {@code low}; empty if unknown
  * @param createdAt when it was triggered
- * @param resolvedAt when it was resolved last
+ * @param resolvedAt when it was last resolved
  * @param mergedInto id of the incident that it was merged into; may be empty
  * @param url its page
  */

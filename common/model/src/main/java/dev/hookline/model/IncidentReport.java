@@ -6,8 +6,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * An incident that was reported to Hookline's API. Of several reports with the same id the newest
  * wins, with two exceptions: a withdrawal always wins, and a resolved incident becomes open again
- * only through a report with the status {@code reopened}. A retried report keeps the time at which
- * it was first received.
+ * only through a report with the status {@code reopened}. A retry of an earlier report does not
+ * count as newer.
  *
  * @param id the sender's id, unique in the organisation
  * @param severity as reported; may be empty

@@ -20,9 +20,9 @@ import org.jspecify.annotations.Nullable;
  *     marks it; empty if it has no resolution
  * @param assigneeId account that it is assigned to; may be empty
  * @param dueAt when it or its milestone is due
- * @param resolvedAt when it was resolved last, if the provider says so
- * @param namedDeployment id of the deployment that its text names, as in {@code deployment: 123};
- *     may be empty
+ * @param resolvedAt when it was last resolved, if the provider says so
+ * @param namedDeployment id of a deployment that the issue refers to, as in {@code deployment:
+ *     123}; may be empty
  * @param deleted whether it was deleted or moved away
  * @param url its page
  * @param resolution Jira: name of its resolution, such as Won't Do; may be empty

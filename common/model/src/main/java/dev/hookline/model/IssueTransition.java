@@ -27,7 +27,7 @@ public record IssueTransition(
     String toName,
     String toCategory)
     implements RepositoryObject {
-  /** The value of {@code field} in a row that records the status in which an issue was created. */
+  /** The value of {@code field} for a row that holds an issue's status at its creation. */
   public static final String INITIAL_STATUS = "initial_status";
 
   /**

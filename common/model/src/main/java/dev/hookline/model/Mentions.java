@@ -14,11 +14,13 @@ import java.util.stream.Stream;
  *
  * @param cherryPickedFrom commits named by the trailer {@code cherry picked from commit}
  * @param revertedCommits commits named by {@code This reverts commit}
- * @param revertedPullRequests pull requests named by {@code Reverts}, as {@code owner/repo#123}, or
- *     as {@code #123} within the same repository
- * @param revertedTitle the title in a subject {@code Revert "..."} or {@code revert: ...}; may be
- *     empty
- * @param pullRequestNumbers each {@code (#123)} of the subject, as {@code 123}
+ * @param revertedPullRequests reverted pull requests: {@code owner/repo#123} from GitHub's {@code
+ *     Reverts owner/repo#123}, or {@code #123} from GitLab's {@code This reverts merge request
+ *     !123}
+ * @param revertedTitle the title of the reverted change, if the first line is {@code Revert
+ *     "TITLE"} or {@code revert: TITLE}; otherwise empty
+ * @param pullRequestNumbers pull request numbers in the first line, such as {@code 123} for {@code
+ *     (#123)}
  * @param issueKeys words that look like an issue key, such as {@code SHOP-12}
  * @param closedIssues issues after a closing keyword such as {@code Fixes}, as {@code
  *     owner/repo#123}, or as {@code #123} within the same repository
@@ -101,12 +103,18 @@ public record Mentions(
     return message.lines().findFirst().orElse("");
   }
 
-  /** Returns the words of a text that look like an issue key, such as {@code SHOP-12}. */
+  /**
+   * Returns the first {@link #MAX_ENTRIES} distinct words of a text that look like an issue key,
+   * such as {@code SHOP-12}.
+   */
   public static List<String> findIssueKeys(String text) {
     return find(ISSUE_KEY, text);
   }
 
-  /** Returns the runs of 7 to 64 hex digits in a text. */
+  /**
+   * Returns the first {@link #MAX_ENTRIES} distinct strings in a text that look like a commit hash:
+   * 7 to 64 lower-case hex digits.
+   */
   public static List<String> findHashes(String text) {
     return find(HASH, text);
   }

@@ -11,8 +11,9 @@ import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A record class and the table that stores it. Each column is named after a record component, in
- * snake_case. Nested records are flattened without a prefix.
+ * A kind of {@link ModelObject}: its Java record class, and the ClickHouse table that stores it.
+ * Each column is named after a record component, in snake_case. Nested records are flattened
+ * without a prefix.
  */
 public record ObjectType(Class<? extends ModelObject> type, String table) {
   /**
@@ -91,7 +92,10 @@ public record ObjectType(Class<? extends ModelObject> type, String table) {
     }
   }
 
-  /** Passes each column of a Java record to the visitor, in the order of {@link #columnsOf}. */
+  /**
+   * Passes each column of a Java record and its value to the visitor, in the order of {@link
+   * #columnsOf}.
+   */
   public static void visitValues(Object record, BiConsumer<Column, @Nullable Object> visitor) {
     for (Component component : COMPONENTS.get(record.getClass())) {
       Object value;

@@ -26,7 +26,7 @@ public final class Placeholders {
 
   private Placeholders() {}
 
-  /** Returns the placeholder for a hash of at least 10 hex digits. */
+  /** Builds a placeholder from the first 10 digits of a hexadecimal hash. */
   public static String of(String hash) {
     StringBuilder placeholder = new StringBuilder(PREFIX);
     for (int i = 0; i < LENGTH; i++) {

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param headRef its branch
  * @param headSha last commit of its branch
  * @param baseRef its target branch
- * @param baseSha commit of that branch; empty if unknown
+ * @param baseSha commit of the target branch; empty if unknown
  * @param additions lines added, if known
  * @param deletions lines deleted, if known
  * @param changedFiles files changed, if known

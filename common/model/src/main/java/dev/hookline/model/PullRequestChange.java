@@ -14,7 +14,7 @@ import java.util.Set;
  * @param state {@code open}, {@code merged} or {@code closed}
  * @param headSha last commit of its branch
  * @param baseRef its target branch
- * @param baseSha commit of that branch; empty if unknown
+ * @param baseSha commit of the target branch; empty if unknown
  */
 public record PullRequestChange(
     Origin origin,
@@ -47,8 +47,8 @@ public record PullRequestChange(
   }
 
   /**
-   * Creates a change from the pull request's state after it. An action that this record does not
-   * list becomes {@code updated}.
+   * Creates the change for an action such as {@code closed}, given the pull request's state after
+   * that action. An action that is not listed for {@link #action()} is stored as {@code updated}.
    */
   public static PullRequestChange of(PullRequest pullRequest, Instant at, String action) {
     return new PullRequestChange(

@@ -6,7 +6,7 @@ package dev.hookline.model;
  *
  * @param repoId the provider's id of the repository or project
  * @param name a current or former name; the current name has the highest version
- * @param defaultBranch default branch; empty if the newest event does not name it
+ * @param defaultBranch name of the default branch; empty if the newest event does not include it
  * @param isArchived whether it is archived or deleted
  */
 public record Repository(

@@ -8,9 +8,9 @@ import java.time.Instant;
  * @param number number of the pull request
  * @param kind {@code review}, {@code review_comment} (on the code) or {@code comment}
  * @param id the provider's id of the review or comment
- * @param precedesClose true for an approval that came without a time while the pull request was
- *     still open. {@code submittedAt} is then the time of receipt, which may be later than the
- *     merge.
+ * @param precedesClose whether this approval is known to precede the merge or close, even if {@code
+ *     submittedAt} is later. Set only if the webhook has no timestamp, so that {@code submittedAt}
+ *     is the time of receipt.
  * @param reviewerId account that wrote it; empty if the account was deleted
  * @param reviewerIsBot whether the provider calls that account a bot
  * @param isByAuthor whether that account opened the pull request

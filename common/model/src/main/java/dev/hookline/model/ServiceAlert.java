@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * An alert of Alertmanager or Grafana, from its start until it is resolved. A resolved state wins
  * over a firing state, whichever arrives last.
  *
- * @param id the fingerprint and the start in epoch milliseconds
+ * @param id consists of the fingerprint and the alert's start time in epoch milliseconds
  * @param fingerprint the sender's hash of the labels
  * @param severity the label {@code severity}; {@code unset} if there is none
  * @param labels each as {@code name=value}

@@ -3,11 +3,11 @@ package dev.hookline.model;
 import java.time.Instant;
 
 /**
- * A git tag and the commit that it points to. A tag that was moved has one object for each commit,
- * and the newest object applies.
+ * A git tag and the commit that it points to. A tag that was moved has one object for each commit
+ * that it has pointed to, and the newest object is the current one.
  *
  * @param name name, without {@code refs/tags/}
- * @param sha commit that it points to, also for an annotated tag
+ * @param sha the tagged commit; for an annotated tag, this is not the hash of the tag object
  * @param pushedAt when the tag was first pushed to this commit
  */
 public record Tag(Origin origin, long repoId, String name, String sha, Instant pushedAt)

@@ -44,16 +44,17 @@ public final class Versions {
   }
 
   /**
-   * Returns a low version for a stand-in row, which any row with a version from {@link #latest}
-   * replaces, provided that its time is after 1978. Among stand-in rows, the latest wins.
+   * Returns a low version for a row that should count only until better data arrives. It is lower
+   * than every version that {@link #latest} returns for a time after 1978. Among provisional rows,
+   * the latest wins.
    */
   public static long provisional(Instant time, long hash) {
     return latest(time, 0, hash) >>> 4;
   }
 
   /**
-   * Puts a sequence number, modulo 1,024, into the top bits of a hash. With that hash, {@link
-   * #latest} lets the higher sequence number win if time and rank are equal.
+   * Returns a hash for {@link #latest} that makes the higher sequence number win if time and rank
+   * are equal. The sequence number is taken modulo 1,024.
    */
   public static long withSequence(long sequence, long hash) {
     return (sequence << (Long.SIZE - SEQUENCE_BITS)) | (hash >>> SEQUENCE_BITS);

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param jobId id of the job; 0 for a state of the whole run
  * @param state for a job, {@link #WAITING} or {@link #QUEUED}; for a GitLab run, {@code failure} or
- *     {@code cancelled}, which a retry of the run would overwrite
+ *     {@code cancelled}, because a retry overwrites that result in {@link WorkflowRun}
  * @param at when the state began
  * @param runSeconds how long the run had taken by then, if the provider says so
  */

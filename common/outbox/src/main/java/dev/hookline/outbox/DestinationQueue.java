@@ -75,7 +75,7 @@ public final class DestinationQueue {
    * outcome. The caller must not send abandoned messages. They keep their old lease token, so that
    * the earlier worker can still record a late response.
    *
-   * @param maxBytes the maximum total size of all bodies; the last body may exceed it
+   * @param maxBytes no more messages are leased once their bodies add up to this size
    * @param duration the lease duration; after it another worker may take the messages
    */
   public List<LeasedMessage> lease(int maxCount, long maxBytes, Duration duration) {
@@ -127,9 +127,9 @@ public final class DestinationQueue {
   }
 
   /**
-   * Drops obsolete messages, such as an unsent alert whose "resolved" message is already queued.
-   * Only the first unsent message of each {@link Message#orderKey} is considered. Returns whether
-   * any message was dropped.
+   * Drops unsent alerts that are obsolete because their "resolved" message is already queued, and
+   * returns whether it dropped any. One call drops at most the first unsent message of each {@link
+   * Message#orderKey}.
    */
   public boolean dropResolved() {
     return database.update(DROP_RESOLVED, destination) > 0;

@@ -8,9 +8,10 @@ import java.util.UUID;
  * An outbox message that one worker has leased in order to send it.
  *
  * @param lease the token required to record the outcome
- * @param since the time of what the message reports; if that is unknown, the time of its insert
+ * @param since when the reported event happened; if that is unknown, when the message was inserted
  * @param attempts the number of earlier attempts
- * @param abandoned whether an earlier lease has ended without an outcome
+ * @param abandoned whether an earlier lease expired without an outcome. The message may have
+ *     arrived, so the worker must record an outcome without sending it.
  */
 public record LeasedMessage(
     UUID id,

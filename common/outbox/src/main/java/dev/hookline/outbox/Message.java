@@ -20,11 +20,11 @@ import org.jspecify.annotations.Nullable;
  * @param rule the name of the alert rule; empty for an event of the gateway
  * @param subject what the message is about; it is also the record's key if the destination is Kafka
  * @param orderKey messages with the same key are sent one at a time, in order; null for any order
- * @param resolves whether this message reports the end of an alert, which earlier messages with the
- *     same {@code orderKey} raised
+ * @param resolves whether this message says that an alert is resolved. The alert was raised by
+ *     earlier messages with the same {@code orderKey}.
  * @param text a human-readable summary
  * @param headers the headers of the Kafka record or HTTP request
- * @param causedAt the time of what the message reports, such as an event; null if unknown
+ * @param causedAt when the reported event happened; null if unknown
  * @param ttl how long after its insert the message expires; null if it never expires
  * @param onceKeys distinct deduplication keys; the message is ignored if an earlier message had any
  *     of them
@@ -44,7 +44,10 @@ public record Message(
     @Nullable Duration ttl,
     List<UUID> onceKeys) {
 
-  /** The header with the percent-encoded path that is appended to the destination's URL. */
+  /**
+   * The name of a message header. Its value is a percent-encoded path, which is appended to the
+   * destination's URL.
+   */
   public static final String URL_PATH = "url-path";
 
   /** The destination name of webhook events that the gateway could not write to Kafka. */

@@ -16,8 +16,8 @@ public final class MessageIds {
   private MessageIds() {}
 
   /**
-   * Returns the first 128 bits of the SHA-256 of the fields, each prefixed with its length in
-   * bytes.
+   * Derives an id from the SHA-256 of the fields, so the same fields always give the same id. The
+   * boundaries between fields count: "ab", "c" and "a", "bc" give different ids.
    */
   public static UUID of(String... fields) {
     StringBuilder text = new StringBuilder(VERSION);

@@ -7,7 +7,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 
-/** Inserts messages into the outbox table, and records since when each alert rule is active. */
+/** Inserts messages into the outbox table, and records when each alert rule became active. */
 public final class Outbox {
   /** The total size of message bodies at which a caller should end a batch of inserts. */
   public static final int BATCH_BYTES = 4 << 20;
@@ -81,8 +81,8 @@ public final class Outbox {
   }
 
   /**
-   * Returns since when an alert rule has been active for a destination and an organisation. The
-   * first call records the current time, which is kept until {@link #stopRule}.
+   * Returns when an alert rule became active for a destination and an organisation. The first call
+   * records the current time, which is kept until {@link #stopRule}.
    */
   public Instant startRule(String rule, String destination, String org) {
     return database

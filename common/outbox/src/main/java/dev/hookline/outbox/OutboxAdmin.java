@@ -66,9 +66,9 @@ public final class OutboxAdmin {
       """;
 
   /**
-   * Deletes the sent, dropped and failed messages of alert rules after 30 days. Their ids no longer
-   * prevent duplicates, because rules do not report anything that old. A message without {@code
-   * caused_at} is kept.
+   * Deletes the sent, dropped and failed messages of alert rules after 30 days. Rules do not report
+   * anything that old, so the rows are no longer needed for deduplication. A message without {@code
+   * caused_at} has no such age limit, and is kept.
    */
   private static final String PURGE =
       """
@@ -149,7 +149,8 @@ public final class OutboxAdmin {
 
   /**
    * Queues the selected pending, held and failed messages again with an attempt count of 0, and
-   * re-enables their destinations. Returns the number of these messages.
+   * re-enables their destinations. A message that has an expiry time gets at least 6 hours from
+   * now. Returns the number of queued messages.
    */
   public int retry(Selection selection) {
     return database.query(RETRY, row -> row.getInt(1), selection.parameters()).get(0);

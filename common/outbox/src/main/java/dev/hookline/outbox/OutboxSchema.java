@@ -55,7 +55,8 @@ record OutboxSchema(List<String> scripts) {
    * processes wait.
    *
    * @param connection in auto-commit mode; close it after a failure, which rolls back
-   * @throws SQLException if a script fails, an applied one was changed, or the database is newer
+   * @throws SQLException if a script fails, an applied one was changed, or a newer release has
+   *     migrated the database
    */
   void migrate(Connection connection) throws SQLException {
     connection.setAutoCommit(false);

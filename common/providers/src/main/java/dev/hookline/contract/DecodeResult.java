@@ -2,7 +2,10 @@ package dev.hookline.contract;
 
 import java.util.function.Function;
 
-/** The result of decoding a record. Invalid input is a result, not an exception. */
+/**
+ * The result of decoding a Kafka record. An invalid record gives {@link Rejected} instead of an
+ * exception.
+ */
 public sealed interface DecodeResult {
   /** Calls the function that matches this result's type, and returns its value. */
   <T> T match(Function<Decoded, T> decoded, Function<Rejected, T> rejected);

@@ -1,6 +1,6 @@
 package dev.hookline.contract;
 
-/** The names of a record's Kafka headers. Values are UTF-8 text. */
+/** The names of the Kafka headers of a {@link WebhookRecord}. Values are UTF-8 text. */
 public final class Headers {
 
   /** The version of the wire format, as a decimal number. */
@@ -36,7 +36,7 @@ public final class Headers {
   /** Optional: {@code true} if {@link WebhookRecord#retriesDiffer()}. */
   public static final String RETRIES_DIFFER = "hookline-retries-differ";
 
-  /** Optional: {@link WebhookRecord#batchPosition()} unless it is 0, decimal. */
+  /** Optional: {@link WebhookRecord#batchPosition()} as a decimal number; omitted if it is 0. */
   public static final String BATCH_POSITION = "hookline-batch-position";
 
   /** Only in the dead-letter topic: {@link RejectReason#wireName()}. */
@@ -45,7 +45,7 @@ public final class Headers {
   /** Only in the dead-letter topic: a human-readable error. */
   public static final String REJECT_DETAIL = "hookline-reject-detail";
 
-  /** Only in the dead-letter topic: {@code topic/partition/offset} of the original. */
+  /** Only in the dead-letter topic: {@code topic/partition/offset} of the rejected record. */
   public static final String REJECT_ORIGIN = "hookline-reject-origin";
 
   private Headers() {}

@@ -12,16 +12,16 @@ import java.io.IOException;
 import java.util.Arrays;
 
 /**
- * Extracts and validates the JSON of a body. The gateway and the job use the same limits, so the
- * job can parse every body that the gateway accepts.
+ * Extracts and validates the JSON of a webhook body. The gateway and the job use the same limits,
+ * so the job can parse every body that the gateway accepts.
  */
 public final class JsonBody {
   /** The maximum nesting depth of objects and arrays. */
   public static final int MAX_DEPTH = 512;
 
   /**
-   * The maximum length of a field name, in characters. The parser allocates every name, even of
-   * skipped fields. A name as large as the body would need ten times its size in memory.
+   * The maximum length of a field name, in characters. It is limited because the parser loads every
+   * name, even of a skipped field, and needs ten times the size of the name in memory.
    */
   public static final int MAX_NAME_LENGTH = 50_000;
 

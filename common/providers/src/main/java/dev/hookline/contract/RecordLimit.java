@@ -6,7 +6,7 @@ import dev.hookline.config.Size;
 import java.util.Map;
 
 /**
- * Decides whether Kafka accepts a record's size.
+ * Checks whether a record is small enough for Kafka to accept it.
  *
  * @param max the setting {@code kafka.maxRecordSize}, which is the topics' {@code
  *     max.message.bytes}

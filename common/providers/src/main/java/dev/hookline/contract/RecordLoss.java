@@ -4,8 +4,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Error codes for the job failures that require {@code hookline recover}. Flink reports a failure
- * only as text, so the job puts the code into the message, and other processes search for it there.
+ * Error codes for job failures that are caused by records missing from Kafka, and that require
+ * {@code hookline recover}. Flink reports a failure only as text, so the job puts the code into the
+ * message, and other processes search for it there.
  */
 public enum RecordLoss {
   /** Kafka has deleted records before the job read them. */

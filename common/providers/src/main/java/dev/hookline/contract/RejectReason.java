@@ -1,6 +1,9 @@
 package dev.hookline.contract;
 
-/** Why a record was rejected. The wire names are stored and must not change. */
+/**
+ * Why the job rejected a Kafka record. Each {@link #wireName} is stored in ClickHouse and must not
+ * change.
+ */
 public enum RejectReason {
   /** A required header is missing. */
   MISSING_HEADER("missing_header"),

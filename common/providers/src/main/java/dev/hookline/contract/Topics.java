@@ -9,7 +9,10 @@ public final class Topics {
   /** The topic to which the gateway writes the accepted deliveries. */
   public static final String WEBHOOK_EVENTS = "webhook-events";
 
-  /** The dead-letter topic: every rejected record, with its reason. */
+  /**
+   * The dead-letter topic, which holds rejected records with the reason in a header. Some are left
+   * out, such as those too large for Kafka, but {@code rejected_events} lists all of them.
+   */
   public static final String WEBHOOK_EVENTS_DLQ = "webhook-events.dlq";
 
   /** The default number of partitions of each topic. */
@@ -21,17 +24,17 @@ public final class Topics {
   /** The default of {@code kafka.maxRecordSize}, in bytes. */
   public static final int MAX_RECORD_BYTES = 28 * 1024 * 1024;
 
-  /** How long Kafka keeps a record, in milliseconds: 7 days. */
+  /** The {@code retention.ms} with which each topic is created: 7 days. */
   public static final long RETENTION_MS = 7L * 24 * 60 * 60 * 1000;
 
   /** {@code segment.ms} of each topic: 1 day. A record may outlive the retention by one segment. */
   public static final long SEGMENT_MS = 24L * 60 * 60 * 1000;
 
   /**
-   * {@code message.timestamp.before.max.ms} of the events topic: 23 hours. The broker thus refuses
-   * records from a gateway whose clock is about a day behind, whose events the job would treat as
-   * dated in the future. The value is this large to tolerate a broker whose clock is off by a time
-   * zone.
+   * {@code message.timestamp.before.max.ms} of the events topic: 23 hours. If a gateway's clock
+   * were a day behind, the job would treat its events as dated in the future, so this limit makes
+   * the broker refuse them. A smaller limit would also refuse valid records if the broker's clock
+   * is off by a time zone.
    */
   public static final long TIMESTAMP_BEFORE_MAX_MS = 23L * 60 * 60 * 1000;
 

@@ -22,7 +22,8 @@ import java.util.Optional;
  *     sources, the job ignores it and reads the time from the body.
  * @param retriesDiffer whether the sender may change the body when it retries. If so, a different
  *     body under the same identity is a duplicate rather than a conflict.
- * @param batchPosition the index of the element in its batch, 0 to 65,535; 0 for a single event
+ * @param batchPosition the event's index in a request that carries several events, 0 to 65,535; 0
+ *     for a single event
  */
 public record WebhookRecord(
     EventIdentity identity,

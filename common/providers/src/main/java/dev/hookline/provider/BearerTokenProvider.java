@@ -71,7 +71,7 @@ public abstract class BearerTokenProvider implements Provider {
   }
 
   /**
-   * Identifies a delivery by a hash of its event type and body, so that a retry gets the same id.
+   * Uses a hash of the event type and the body as the event id, so that a retry gets the same id.
    */
   protected static Identification identifyByContent(Delivery delivery, String eventType) {
     return new Identification.Identified(

@@ -30,7 +30,10 @@ public final class EntityTable {
     return rule == null ? List.of() : rule.paths();
   }
 
-  /** Returns the entity id as {@code kind:id}; empty if the payload has no numeric id. */
+  /**
+   * Returns the entity id, such as {@code pull_request:1234}; empty if the event type has no rule
+   * or the payload has no numeric id.
+   */
   public String read(String eventType, Fields fields) {
     for (String path : paths(eventType)) {
       if (fields.number(path).isPresent()) {

@@ -7,14 +7,15 @@ import java.util.HexFormat;
 import java.util.regex.Pattern;
 
 /**
- * Identifies an event by what happened. A webhook and the event that {@code hookline import}
- * creates for the same action have different ids, but equal keys.
+ * Identifies an event by what happened, so that {@code hookline import} can skip events that a
+ * webhook has already delivered. The imported and the delivered event have different ids, but equal
+ * keys.
  *
  * @param name the event type, action and object, such as {@code pull_request:closed:1234}. Free
  *     text, such as a branch name, must be hashed with {@link #digest}, because the name becomes
  *     part of an event id, from which personal data cannot be erased.
- * @param second the epoch second, for an action that can happen to one object repeatedly; otherwise
- *     0
+ * @param second when the action happened, in epoch seconds, if it can happen to one object
+ *     repeatedly; otherwise 0
  */
 public record EventKey(String name, long second) {
   /** The prefix of every imported event's id. */

@@ -71,9 +71,12 @@ final class EventObjects {
   }
 
   /**
-   * Removes the object's timestamps that lie more than a day after {@code receivedAt}, except for
-   * due dates. An optional timestamp becomes null, and a required one becomes {@code receivedAt}.
-   * Returns empty if {@link #isReplaceable} forbids one of these replacements.
+   * Returns the object with its future timestamps replaced: by null if they are optional, and
+   * otherwise by {@code receivedAt}. A timestamp is in the future if it is more than a day after
+   * {@code receivedAt}. Due dates are left alone.
+   *
+   * @return empty if the object must be dropped, because a future timestamp is not {@linkplain
+   *     #isReplaceable replaceable}
    */
   private static Optional<ModelObject> withoutFutureTimes(ModelObject object, Instant receivedAt) {
     Map<Column, @Nullable Object> replacements = new HashMap<>();

@@ -20,7 +20,7 @@ public final class EventTimeTable {
   private final ChronoUnit epochUnit;
 
   /**
-   * Creates a table. No two rules may have the same event type and condition.
+   * Creates a table. No two rules may have the same event type and {@link EventTimeRule#when}.
    *
    * @param epochUnit the unit of numeric timestamps
    */
@@ -47,7 +47,8 @@ public final class EventTimeTable {
   }
 
   /**
-   * Returns the first valid time in the matching rule's fields; empty if there is none.
+   * Returns the event time from a payload, or empty if it has none. The rule for the event type and
+   * action lists the fields to try, and the first valid time wins.
    *
    * @param when the event's action, or a provider's special case such as {@code closed, merged}
    */

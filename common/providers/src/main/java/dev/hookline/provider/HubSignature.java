@@ -8,8 +8,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The WebSub signature, used by GitHub and Jira Cloud: {@code sha256=} and the HMAC-SHA256 of the
- * raw body in hex of either case. Other algorithms, such as SHA-1, are rejected.
+ * The WebSub signature, used by GitHub and Jira Cloud: {@code sha256=} followed by the HMAC-SHA256
+ * of the raw body, in upper-case or lower-case hex. Other algorithms, such as SHA-1, are rejected.
  *
  * @param header the name of the signature's header
  */

@@ -4,7 +4,10 @@ import dev.hookline.contract.ContentHash;
 import java.time.Instant;
 import java.util.Optional;
 
-/** The result of identifying the event of a delivery. */
+/**
+ * The result of {@link Provider#identify}: the id and type of a delivery's event, a handshake to
+ * answer, or an error.
+ */
 public sealed interface Identification {
 
   /** The start of the delivery id of every event that {@code hookline import} sends. */
@@ -17,11 +20,12 @@ public sealed interface Identification {
 
   /**
    * Identifies an event by a hash of its type and body (see {@link #contentId}). This is for
-   * providers that use different ids when two webhooks send the same event.
+   * providers whose delivery id cannot be used for deduplication, because it differs when two
+   * configured webhooks send the same event.
    *
    * @param header the name of the HTTP header that may hold the delivery id
    * @param typeField the body's field that holds the event type, for error messages
-   * @param type the value of that field
+   * @param type the event type; empty if the body lacks it
    */
   static Identification byContent(
       Delivery delivery, String header, String typeField, Optional<String> type) {
@@ -41,7 +45,8 @@ public sealed interface Identification {
   /**
    * Returns the hash of the event type and the body as an event id. If the delivery id starts with
    * {@link #IMPORT_PREFIX} or {@link #RECONCILE_PREFIX}, returns the delivery id instead, because
-   * two runs of those commands can build different bodies for the same event.
+   * two runs of {@code hookline import} or {@code hookline reconcile} can build different bodies
+   * for the same event.
    */
   static String contentId(String deliveryId, String eventType, byte[] body) {
     return deliveryId.startsWith(IMPORT_PREFIX) || deliveryId.startsWith(RECONCILE_PREFIX)

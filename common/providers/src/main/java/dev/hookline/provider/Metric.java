@@ -16,7 +16,10 @@ public enum Metric {
   REVIEWS("reviews"),
   /** Review comments made, credited to the commenter at {@code comment.created_at}. */
   REVIEW_COMMENTS("review_comments"),
-  /** The total time from the creation of a pull request to each of its reviews, in milliseconds. */
+  /**
+   * The time from the creation of a pull request to a review, in milliseconds, summed over the
+   * reviews. Reviews by the pull request's author, bots and deleted users are left out.
+   */
   REVIEW_LATENCY_MS("review_latency_ms"),
   /** Number of reviews in {@link #REVIEW_LATENCY_MS}. */
   REVIEW_LATENCY_COUNT("review_latency_count"),

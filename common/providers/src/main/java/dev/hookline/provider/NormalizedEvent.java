@@ -108,7 +108,7 @@ public record NormalizedEvent(
   /**
    * The event's request body. The arrays are shared, not copied.
    *
-   * @param body the bytes as received; null if there are more than {@link #MAX_STORED_BYTES}
+   * @param body the bytes as received; null if the body is larger than {@link #MAX_STORED_BYTES}
    * @param json the {@code payload} column: the body's JSON as valid UTF-8, or null if the body is
    *     null. It is usually the same array as the body.
    * @param size the size of the received body, in bytes

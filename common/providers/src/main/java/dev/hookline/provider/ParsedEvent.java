@@ -14,9 +14,9 @@ import java.time.Instant;
  * object tables. Each row needs an {@link Origin} from one of this record's methods. The origin
  * contains the row's version, and ClickHouse keeps the highest version of each object.
  *
- * <p>Versions use only values that {@code normalized_events} stores, so a rebuild computes the same
- * versions. Objects must not depend on {@code time.late()}, because that flag depends on a setting
- * of the job.
+ * <p>Versions use only values that {@code normalized_events} stores, so {@code hookline rebuild}
+ * computes the same versions. Objects must not depend on {@code time.late()}, because that flag
+ * depends on a setting of the job.
  *
  * @param fields the values of the {@link Provider#requiredFields}
  */

@@ -11,9 +11,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The provider-specific handling of webhooks. The gateway verifies and identifies deliveries, the
- * job extracts values from payloads, and senders sign them. {@link Providers} lists the
- * implementations.
+ * The provider-specific handling of webhooks. The gateway uses it to verify and identify
+ * deliveries, and the job to extract values from payloads. Tools that send webhooks in the
+ * provider's format use it to sign their requests. {@link Providers} lists the implementations.
  *
  * <p>Implementations are stateless and deterministic: a retry, a redelivery and a replay must give
  * the same identity and the same values.
@@ -47,15 +47,16 @@ public interface Provider {
   }
 
   /**
-   * Validates the signature headers before the body is read, so that unsigned requests use no
-   * memory.
+   * Validates the signature headers before the body is read, so that an unsigned request is refused
+   * without buffering its body.
    *
    * @return an error for the sender; empty if the headers are valid
    */
   Optional<SignatureError> validateSignatureHeaders(RequestHeaders headers, Instant receivedAt);
 
   /**
-   * Returns whether the raw body was signed with one of the secrets.
+   * Returns whether the raw body was signed with one of the secrets or, for a provider that
+   * {@linkplain #usesBearerToken uses a bearer token}, whether the token is one of them.
    *
    * @param delivery must have passed {@link #validateSignatureHeaders}
    * @param secrets the current secrets; more than one during a rotation
@@ -84,8 +85,8 @@ public interface Provider {
   }
 
   /**
-   * Identifies the event of a delivery that has a valid signature and well-formed JSON. Two
-   * webhooks that send the same event must give the same event id.
+   * Identifies the event of a delivery that has a valid signature and well-formed JSON. If two
+   * configured webhooks deliver the same event, both deliveries must get the same event id.
    */
   Identification identify(Delivery delivery, ContentType contentType);
 
@@ -106,8 +107,10 @@ public interface Provider {
   }
 
   /**
-   * Returns the fields that {@link #extract} and {@link #objects} read. A payload need not contain
-   * them, and the event type may be unknown. A field that is not listed reads as absent.
+   * Returns the fields that {@link #extract} and {@link #objects} read. Only these fields are
+   * parsed, so any other reads as absent. Despite the name, a payload need not contain them.
+   *
+   * @param eventType may be unknown to the provider
    */
   PathTree requiredFields(String eventType);
 
@@ -132,16 +135,17 @@ public interface Provider {
   }
 
   /**
-   * Extracts the subject, time and metric counts from a payload. The event type may be unknown.
+   * Extracts the subject, time and metric counts from a payload.
    *
+   * @param eventType may be unknown to the provider
    * @param fields the values of the {@link #requiredFields}
    */
   ExtractedEvent extract(String eventType, Fields fields);
 
   /**
-   * Returns the objects that an event is about, each with a different key. The normalizer adds the
-   * accounts and the repository. If the payload lacks an object's id or time, that object is left
-   * out without an error.
+   * Returns the objects that an event is about, such as a pull request, each at most once. The
+   * normalizer adds the accounts and the repository. If the payload lacks an object's id or time,
+   * that object is left out without an error.
    */
   default List<ModelObject> objects(ParsedEvent event) {
     return List.of();
@@ -149,8 +153,8 @@ public interface Provider {
 
   /**
    * Returns the keys by which {@code hookline import} recognises that this event is already stored.
-   * The event's own key comes first. Further keys stand for events that this one makes redundant;
-   * for example, a push has a key for each of its commits.
+   * The event's own key comes first. Any other keys belong to events that no longer need to be
+   * imported; for example, a push has a key for each of its commits.
    *
    * @return empty if the type is not imported, or the payload lacks a part of the key
    */

@@ -36,7 +36,8 @@ public final class PushReader {
    *
    * @param taggedCommit the commit of a pushed tag; empty if unknown. For an annotated tag, {@code
    *     after} is the tag object and not the commit.
-   * @param commitCount the number of pushed commits if the list may be truncated; otherwise 0
+   * @param commitCount the number of pushed commits if the payload's {@code commits} array may be
+   *     truncated; otherwise 0
    * @param author reads the author of a listed commit; the login is empty if the commit has no
    *     author
    */
@@ -50,8 +51,9 @@ public final class PushReader {
   private PushReader() {}
 
   /**
-   * Adds the {@code commits} array to the fields to read, including the given paths for {@link
-   * Details#author}.
+   * Adds the {@code commits} array to the fields to read.
+   *
+   * @param authorPaths the fields of each commit that {@link Details#author} reads
    */
   public static PathTree withCommits(PathTree tree, String... authorPaths) {
     return tree.withElements(
@@ -124,9 +126,8 @@ public final class PushReader {
   }
 
   /**
-   * Returns the pushed commits, oldest first, and without the {@code before} commit. This corrects
-   * the test deliveries of some git hosts, which list the newest commit first and include {@code
-   * before}.
+   * Returns the pushed commits, oldest first. The test deliveries of some git hosts list the newest
+   * commit first, and include the branch's previous head ({@code beforeSha}), which is removed.
    */
   private static List<Fields> oldestFirst(List<Fields> listed, String beforeSha, String afterSha) {
     List<Fields> commits = new ArrayList<>(listed);

@@ -1,7 +1,8 @@
 package dev.hookline.provider;
 
 /**
- * The reason why a delivery is refused before its signature is even compared.
+ * The reason why a delivery's signature headers or signed timestamp are refused. A signature that
+ * does not match is reported by {@link Provider#verifySignature} instead.
  *
  * @param message the error message for the sender
  * @param isStale whether the signed time is too far from the gateway's clock; otherwise a header or

@@ -16,8 +16,8 @@ public final class StateRank {
   private StateRank() {}
 
   /**
-   * Returns {@link #CLOSED}, {@link #CREATED} or {@link #UPDATED} for a state that can still
-   * change.
+   * Returns the rank of a state that can still change. Closed ranks above updated, and updated
+   * above just created.
    */
   public static int of(boolean justCreated, boolean closed) {
     if (closed) {

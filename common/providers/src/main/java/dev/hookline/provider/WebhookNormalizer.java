@@ -86,8 +86,8 @@ public final class WebhookNormalizer implements Normalizer {
   }
 
   /**
-   * Returns the time that {@link #normalize} would find in a record's payload, without building its
-   * objects. It never throws, because an unreadable record is rejected later by the job.
+   * Returns the event time in a record's payload, without normalizing the whole record. It never
+   * throws, because an unreadable record is rejected later by the job.
    *
    * @return empty if the payload has no time or cannot be read
    */

@@ -21,8 +21,8 @@ import java.util.Set;
  *
  * @param secrets the webhook secrets by source name; a delivery may be signed with any secret of
  *     its source
- * @param sources the descriptions of custom sources, by name; each {@linkplain
- *     CustomSources#resolve replaces or extends} a shipped description
+ * @param sources the descriptions of custom sources, by name. If Hookline ships a description of
+ *     the same name, the two are combined by {@link CustomSources#resolve}.
  * @param rateLimit empty if there is no limit
  */
 public record OrganisationConfig(

@@ -1,4 +1,7 @@
-/** The secrets that sign webhooks. The gateway verifies with them, and the commands sign. */
+/**
+ * The webhook secrets, with which the gateway verifies deliveries and the {@code hookline} commands
+ * sign the webhooks that they send.
+ */
 @NullMarked
 package dev.hookline.secrets;
 

@@ -24,8 +24,9 @@ import java.util.stream.Stream;
 final class Backlog {
 
   /**
-   * The number of objects to read at which a batch is full. A scope that alone needs more is a
-   * <em>large</em> scope, and is computed by the thread that calls {@link FactStore#updateLarge}.
+   * The limit on the number of objects that one batch reads; no more scopes are added once it is
+   * exceeded. A scope that exceeds it alone is a <em>large</em> scope, and is computed by the
+   * thread that calls {@link FactStore#updateLarge}.
    */
   static final long MAX_BATCH_OBJECTS = 50_000;
 
@@ -40,8 +41,8 @@ final class Backlog {
    * @param ids the ids of the scope's objects that have changed
    * @param isRerouted whether organisation-wide input of the scope has changed: its incidents, its
    *     deployment reports, or an account or repository name that it uses
-   * @param isUrgent true if new events are waiting; false if the scope only has to be compared with
-   *     its stored facts, as after a start
+   * @param isUrgent true if new events are waiting; false if the scope is only recomputed to verify
+   *     its stored facts, as after the worker starts
    */
   record Task(Scope scope, Instant since, ChangedIds ids, boolean isRerouted, boolean isUrgent) {
     static Task whole(Scope scope, Instant since) {
@@ -126,8 +127,8 @@ final class Backlog {
    * Removes the next batch from the queue and marks its scopes as running. The caller must report
    * each scope with {@link #done}, {@link #retryAlone} or {@link #fail}.
    *
-   * <p>Batches alternate between urgent scopes and those that have waited longest. Large batches
-   * also alternate with daily checks that are due.
+   * <p>Batches alternate between urgent scopes and those that have waited longest. Every second
+   * call for a large batch returns a daily check instead, if one is due.
    *
    * @param large false for a batch of small scopes; true for one large scope, one daily check, or
    *     some scopes whose last batch failed
@@ -200,6 +201,8 @@ final class Backlog {
 
   /**
    * Returns the watermark, which is the time before which all inserts are included in the facts.
+   *
+   * @param polledAt the time up to which inserts have been turned into tasks
    */
   synchronized Instant currentAt(Instant polledAt) {
     return Stream.concat(waiting.values().stream(), running.values().stream())

@@ -26,9 +26,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Recomputes one batch of an organisation's scopes, and emits the rows that differ from the tables.
  *
- * <p>Most scopes are read whole and together, with one query per table. An {@link
- * OrganisationPlanner#isIncremental incremental} scope is updated on its own: a delivery scope from
- * the cache, and a CI or issue scope by reading only its changed objects.
+ * <p>Small scopes are read in full, with one query per table for the whole batch. A scope with many
+ * objects is updated {@link OrganisationPlanner#isIncremental incrementally} where possible: a
+ * delivery scope from the cache, and a CI or issue scope by reading only its changed objects.
  */
 final class BatchUpdater {
 
@@ -53,9 +53,9 @@ final class BatchUpdater {
   private final Consumer<StoredRows.Write> writes;
 
   /**
-   * The cache, the test hook and the mode with which a batch is computed.
+   * The settings with which a batch is computed.
    *
-   * @param beforeScope is called before each computation, and before each incremental update
+   * @param beforeScope a test hook that is called before each computation and incremental update
    * @param isLarge whether the update may read a large scope whole, and use the whole heap budget
    * @param isAudit whether the update only compares, and so must not change the state in memory
    */
@@ -242,8 +242,8 @@ final class BatchUpdater {
   }
 
   /**
-   * Runs the daily check, which recomputes a scope from its cached objects. Since these include no
-   * newer events, any difference means that an incremental update left stale facts.
+   * Runs the daily check, which recomputes a scope from scratch from its cached objects. The input
+   * is unchanged, so any difference means that an incremental update left stale facts.
    */
   private void check(Scope scope, Reservation heap) {
     ScopeCache.Entry entry = environment.cache().remove(scope);
@@ -283,7 +283,10 @@ final class BatchUpdater {
         reader, ObjectSelector.ofRepositories(reader, context.router(), keys, ids), ids);
   }
 
-  /** Recomputes only the changed CI runs or issues. Records no result if that is not enough. */
+  /**
+   * Recomputes only the changed CI runs or issues. If the whole scope must be recomputed instead,
+   * it records no result, so that the scope is retried.
+   */
   private void updatePart(Task task, Reservation heap) {
     Scope scope = task.scope();
     ObjectReader reader = reader(scope, heap);
@@ -332,8 +335,9 @@ final class BatchUpdater {
   }
 
   /**
-   * Runs a computation, writes the rows that differ, and records the scope's new state. The
-   * checksum of the scope's fact rows that are not in {@code rows} is {@code otherChecksum}.
+   * Runs a computation, writes the rows that differ, and records the scope's new state.
+   *
+   * @param otherChecksum the checksum of the scope's fact rows that are not in {@code rows}
    */
   private void compare(
       Scope scope,
@@ -358,8 +362,8 @@ final class BatchUpdater {
 
   /**
    * Runs an action with a heap limit. If it exceeds the limit, its unfinished scopes get no result,
-   * and so are retried as large scopes. They are marked as failed instead in an audit, or if the
-   * action already was the computation of a single large, uncached scope.
+   * and so are retried as large scopes. In an audit, or if a retry cannot help because an uncached
+   * scope already had the whole heap budget to itself, they are marked as failed instead.
    */
   private void withHeap(List<Scope> scopes, Consumer<Reservation> action) {
     boolean wasCached = environment.cache().contains(scopes.get(0));

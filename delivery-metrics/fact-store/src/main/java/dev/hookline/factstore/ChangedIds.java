@@ -24,9 +24,9 @@ record ChangedIds(Map<String, Set<String>> byGroup, Set<String> overflowed) {
           Map.of(), InputTable.ALL.stream().map(InputTable::group).collect(Collectors.toSet()));
 
   /**
-   * Returns an instance with the changed ids of one table group. The group is marked as overflowed
-   * instead if there are more than {@link #MAX_IDS} ids, or if they would take up half of the
-   * maximum length of a query parameter.
+   * Returns an instance with the changed ids of one table group. If they are too many for a query
+   * parameter (more than {@link #MAX_IDS}, or half of its maximum length), the whole group counts
+   * as changed instead.
    */
   static ChangedIds of(String group, Set<String> ids) {
     boolean fits =

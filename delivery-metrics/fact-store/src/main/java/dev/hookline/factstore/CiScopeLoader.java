@@ -69,8 +69,9 @@ final class CiScopeLoader {
   }
 
   /**
-   * Returns a computation for each whole scope. The objects of small scopes are read immediately. A
-   * large scope is read when its computation runs, a few thousand workflow runs at a time.
+   * Returns, for each scope, the computation of all its facts. The objects of small scopes are read
+   * immediately. A large scope is read when its computation runs, a few thousand workflow runs at a
+   * time.
    */
   Map<Scope, ScopeComputation> load(
       ObjectReader reader, List<Scope> scopes, Predicate<Scope> isLarge) {

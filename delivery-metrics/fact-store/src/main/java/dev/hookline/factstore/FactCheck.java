@@ -2,7 +2,7 @@ package dev.hookline.factstore;
 
 import dev.hookline.audit.AuditCheck;
 
-/** The part of a full audit that recomputes all facts and compares them with the stored rows. */
+/** The part of an audit that recomputes all facts and compares them with the stored rows. */
 public final class FactCheck implements AuditCheck {
 
   @Override

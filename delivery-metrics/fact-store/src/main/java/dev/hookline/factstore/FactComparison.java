@@ -57,8 +57,8 @@ final class FactComparison {
   }
 
   /**
-   * Waits until the worker has processed the objects that the audit covers, and then compares the
-   * stored facts with recomputed ones.
+   * Waits until the worker has processed the audited events, and then compares the stored facts
+   * with recomputed ones.
    */
   Result run() throws InterruptedException {
     Optional<Result> behind = await(request.writtenAt());

@@ -26,8 +26,8 @@ public final class FactProgress {
       "The worker computes them: check with 'hookline status' that its task 'facts' runs.";
 
   /**
-   * The age above which the facts are reported as behind. An idle worker still publishes its
-   * progress every 10 seconds.
+   * The lag above which the facts are reported as behind. An idle worker stays below it, because it
+   * publishes its progress every 10 seconds.
    */
   public static final Duration MAX_AGE = Duration.ofSeconds(30);
 
@@ -104,7 +104,7 @@ public final class FactProgress {
       return failures.stream().mapToLong(Failure::scopes).sum();
     }
 
-    /** Returns the organisations whose facts are older than {@link #MAX_AGE}, sorted by name. */
+    /** Returns the organisations whose facts lag by more than {@link #MAX_AGE}, sorted by name. */
     public List<String> behind() {
       return organisations.keySet().stream()
           .filter(org -> of(org).age().compareTo(MAX_AGE) > 0)

@@ -148,7 +148,10 @@ public final class FactStore {
     return mismatches;
   }
 
-  /** Returns the scopes of at most 50,000 objects that {@link #update} has seen, sorted. */
+  /**
+   * Returns the small scopes (at most 50,000 objects) that {@link #update} has seen, sorted by
+   * organisation and name.
+   */
   public List<Scope> smallScopes() {
     return organisations.values().stream()
         .flatMap(organisation -> organisation.smallScopes().stream())
@@ -158,8 +161,8 @@ public final class FactStore {
 
   /**
    * Polls for inserts, updates the affected {@link #smallScopes small scopes}, and records the
-   * progress in {@code fact_progress}. It repeats this, with one batch of scopes per organisation,
-   * until no small scope is ready.
+   * progress in {@code fact_progress}. Each round computes one batch per organisation, and the
+   * rounds continue until no small scope is ready to be computed.
    *
    * @return whether objects were inserted since the last call
    */
@@ -185,9 +188,9 @@ public final class FactStore {
   }
 
   /**
-   * Computes one batch per organisation of the work that {@link #update} leaves out: a large scope,
-   * a retry of failed scopes, or a daily check. A scope that was just updated here is skipped for a
-   * quarter of the time that its update took.
+   * Does the slow work that {@link #update} leaves out. For each organisation, it computes one
+   * batch: a large scope, a retry of failed scopes, or a daily check. To leave time for other work,
+   * the scopes of that batch are then skipped for a quarter of the time that it took.
    */
   public void updateLarge() {
     for (OrganisationPlanner organisation : organisations.values()) {
@@ -201,8 +204,8 @@ public final class FactStore {
   }
 
   /**
-   * Returns, for each organisation, the last scope whose incrementally updated facts turned out to
-   * be wrong when they were recomputed from scratch. Thread-safe.
+   * Returns the scopes in which a daily check found that an incremental update had left wrong
+   * facts. Only the latest such scope of each organisation is listed. Thread-safe.
    */
   public List<Scope> staleScopes() {
     return organisations.values().stream()

@@ -24,7 +24,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Describes a fact table: the record type of its rows, its columns, and the columns of its key. */
+/** The schema of a fact table, whose columns are derived from the record type of its rows. */
 record FactTable(
     Class<? extends Fact> type, String name, List<ObjectType.Column> columns, Set<String> key) {
 

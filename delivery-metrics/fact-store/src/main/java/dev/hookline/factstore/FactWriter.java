@@ -37,7 +37,7 @@ final class FactWriter implements Consumer<StoredRows.Write> {
    *
    * @param insert performs an insert, given the table name with its column list, and the rows in
    *     RowBinary
-   * @param writer the random id of the store that writes
+   * @param writer the random id of the calling {@link FactStore}, which is stored in each row
    */
   FactWriter(BiConsumer<String, byte[]> insert, ScopeMarks marks, long writer) {
     this.insert = insert;

@@ -28,8 +28,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Describes an object table from which facts are computed, and the id by which its changed objects
- * are read again.
+ * An object table from which facts are computed. Changes to its objects are tracked by id, so that
+ * only the changed objects need to be read again.
  *
  * @param group the table to which the ids refer. For example, jobs are in the group {@code
  *     workflow_runs}, because a changed job is tracked by the id of its run.

@@ -67,8 +67,9 @@ final class InsertFinder {
       GROUP BY org, source, repo_id""";
 
   /**
-   * Finds the deployment reports that name no repository, but a commit that has just been inserted.
-   * The commit may reveal the report's repository.
+   * Finds the deployment reports whose repository may have just become known. A report that names
+   * no repository is matched to one by its commit, so it must be read again when that commit
+   * arrives.
    */
   private static final String REPORTS_OF_COMMITS =
       """
@@ -81,8 +82,9 @@ final class InsertFinder {
       "SELECT DISTINCT org, scope AS name FROM %s AND toInt64(writer) <> {writer:Int64}";
 
   /**
-   * Finds the scopes that still have facts of an issue which has moved to another project. The move
-   * inserts nothing for the old project, and its facts may even be written after the move.
+   * Finds the scopes that still have facts of an issue which has moved to another project. They
+   * need their own query because a move inserts no object for the old project. New facts are
+   * checked too, because they may be written after the move.
    */
   private static final String FORMER_PROJECTS =
       """
@@ -144,9 +146,11 @@ final class InsertFinder {
   }
 
   /**
-   * Returns the scopes whose facts may be wrong although they have no new objects. These are scopes
-   * that an issue has moved out of, and scopes with new fact rows whose writer id is not {@code
-   * writer}, because such rows may be outdated or incomplete.
+   * Returns the scopes whose facts may be wrong although they have no new objects. Either an issue
+   * has moved out of the scope, or another process has written fact rows for it, which may be
+   * outdated or incomplete.
+   *
+   * @param writer the id that the caller stores in its own fact rows
    */
   List<Scope> staleScopes(InsertPosition from, InsertPosition to, long writer) {
     List<Sql> queries = new ArrayList<>();

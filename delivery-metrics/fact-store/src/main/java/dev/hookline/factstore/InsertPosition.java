@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * A snapshot of which inserts were visible in each table at one time of ClickHouse's clock.
- * Comparing two positions gives the rows that were inserted in between.
+ * A snapshot of which inserts were visible in each table at one moment. Comparing two positions
+ * gives the rows that were inserted in between.
  *
  * <p>Each insert has a block number, and a part contains all inserts from its first to its last
  * block. A position lists the block ranges of all parts instead of only the highest number, because
@@ -22,8 +22,8 @@ record InsertPosition(Instant time, String server, long serverStart, Map<String,
   static final InsertPosition START = new InsertPosition(Instant.EPOCH, "", 0, Map.of());
 
   /**
-   * The tolerance for comparing server start times, which vary because they are computed from two
-   * values in whole seconds.
+   * How much two readings of the server's start time may differ without counting as a restart. They
+   * vary because the start time is computed as {@code now() - uptime()}, in whole seconds.
    */
   private static final int MAX_START_JITTER_SECONDS = 2;
 
@@ -44,10 +44,10 @@ record InsertPosition(Instant time, String server, long serverStart, Map<String,
    * The parts and mutations of one table.
    *
    * @param parts the active parts, sorted by block number
-   * @param mutations a hash of the table's mutations, except the <em>sweeps</em>, which erase
-   *     personal data from rows
-   * @param sweeps the first block number that each finished sweep has changed, by mutation id. The
-   *     rows from that block on count as new.
+   * @param mutations a hash of the table's mutations, except <em>sweeps</em>. A sweep is a mutation
+   *     that erases personal data from the rows from a known block number on.
+   * @param sweeps maps the mutation id of each finished sweep to the first block that it changed.
+   *     After a sweep, the rows from that block on are read again as if they were new.
    */
   record Table(List<Part> parts, long mutations, Map<String, Long> sweeps) {
     static final Table EMPTY = new Table(List.of(), 0, Map.of());

@@ -24,8 +24,8 @@ public final class InsertWatcher {
    *
    * @param query must contain {@code FROM %s}. The placeholder expands to the table and a WHERE
    *     clause, so further conditions must start with {@code AND}.
-   * @param reset is called before all rows are reported from the beginning, which happens at the
-   *     first poll and whenever rows may have vanished
+   * @param reset must clear the caller's copy, because all rows are about to be reported. It is
+   *     called at the first poll and whenever rows may have been deleted.
    */
   public <T> void poll(
       String query,

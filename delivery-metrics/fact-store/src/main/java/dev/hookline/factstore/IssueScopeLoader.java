@@ -63,9 +63,7 @@ final class IssueScopeLoader {
     return projects;
   }
 
-  /**
-   * Returns an SQL condition that selects the transitions of the issues matching {@code issues}.
-   */
+  /** Turns an SQL condition on issues into a condition that selects their transitions. */
   static Sql transitionsOf(ObjectReader reader, Sql issues) {
     return Conditions.format(
         "(source, issue_id) IN (%s)", reader.select("source, id", Issue.class, issues));

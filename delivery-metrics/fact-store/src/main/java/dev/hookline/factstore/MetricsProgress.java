@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
 public final class MetricsProgress implements ApplicationProgress {
 
   /**
-   * How far the facts may lag without a warning while the worker is down. It allows for a restart.
+   * How far the facts may lag while the worker is down before a warning is shown. It is long enough
+   * for the worker to restart.
    */
   private static final Duration MAX_UNATTENDED_AGE = Duration.ofSeconds(20);
 

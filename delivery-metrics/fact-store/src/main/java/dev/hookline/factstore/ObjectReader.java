@@ -21,8 +21,9 @@ import java.util.stream.Collectors;
 final class ObjectReader {
 
   /**
-   * The estimated heap size of one object, without its strings but with what the delivery rules
-   * derive from it. It was measured with a class histogram in {@code hookline bench analytics}.
+   * The estimated heap size of one object, including the data that the delivery rules derive from
+   * it, as measured with a class histogram in {@code hookline bench analytics}. Strings are counted
+   * separately.
    */
   private static final int OBJECT_BYTES = 500;
 
@@ -34,7 +35,9 @@ final class ObjectReader {
   private final Map<Object, Object> shared = new HashMap<>();
 
   /**
-   * Creates a reader that reports the estimated size of what it reads to {@code heap}, in bytes.
+   * Creates a reader for one organisation.
+   *
+   * @param heap is called during each read with the estimated number of bytes just allocated
    */
   ObjectReader(ClickHouseClient clickHouse, String org, LongConsumer heap) {
     this.clickHouse = clickHouse;

@@ -56,7 +56,10 @@ final class ObjectSelector {
       Sql.of(
           "arrayExists(word -> positionCaseInsensitiveUTF8(severity, word) > 0, {severities:Array(String)})");
 
-  /** The types whose {@link InputTable#idColumn id} may be the id of a deployment. */
+  /**
+   * The object types that can be deployments. The deployment's id then comes from the type's {@link
+   * InputTable#idColumn id column}.
+   */
   private static final List<Class<? extends ModelObject>> DEPLOYMENT_TYPES =
       List.of(
           DeploymentStatus.class, WorkflowRun.class, Release.class, Tag.class, PullRequest.class);
@@ -65,7 +68,7 @@ final class ObjectSelector {
 
   /**
    * Returns the conditions for the objects that delivery scopes need from the given repositories.
-   * Workflow runs and jobs are limited to the workflows that deploy.
+   * Workflow runs and jobs are selected only if they may be deployments.
    */
   static Map<Class<? extends ModelObject>, Sql> ofRepositories(
       ObjectReader reader, ScopeRouter router, Set<RepositoryKey> keys, ChangedIds changed) {

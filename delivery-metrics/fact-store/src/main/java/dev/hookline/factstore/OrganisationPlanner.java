@@ -35,12 +35,15 @@ final class OrganisationPlanner {
    */
   record Context(Catalog catalog, ScopeRouter router, @Nullable RuntimeException error) {}
 
-  /** The approximate factor by which computing a cached object is cheaper than reading it. */
+  /** Roughly how many times faster a scope is updated if its objects are cached. */
   private static final int CACHED_SPEEDUP = 5;
 
   final Backlog backlog;
 
-  /** The last scope whose incrementally updated facts were wrong when recomputed from scratch. */
+  /**
+   * The last scope in which a recomputation from scratch found that incremental updates had left
+   * wrong facts; null if there was none.
+   */
   volatile @Nullable Scope lastStaleScope;
 
   /** The status categories of each issue scope, as found by its last full computation. */
@@ -58,9 +61,7 @@ final class OrganisationPlanner {
   private final long incrementalFrom;
   private final List<InsertedRows> inserted = new ArrayList<>();
 
-  /**
-   * The delivery scope to which each repository last belonged, used to detect that it has moved.
-   */
+  /** Each repository's last known delivery scope, used to detect a move to another scope. */
   private final Map<RepositoryKey, Scope> deliveryScopes = new HashMap<>();
 
   /** The number of inserted rows that each repository contributes to its delivery scope. */
@@ -111,8 +112,8 @@ final class OrganisationPlanner {
   }
 
   /**
-   * Sets {@link #currentAt} back to the epoch, because ClickHouse's clock was set back. The caller
-   * must then {@link #reset} the planner.
+   * Sets {@link #currentAt} back to the epoch, for use after ClickHouse's clock has jumped
+   * backwards. The caller must then {@link #reset} the planner.
    */
   void forgetProgress() {
     plannedUntil = Instant.EPOCH;
@@ -245,8 +246,9 @@ final class OrganisationPlanner {
   }
 
   /**
-   * Returns whether a scope must be recomputed now that the catalog and the router of {@code
-   * previous} have been replaced.
+   * Returns whether a scope must be recomputed after the catalog was reloaded or routing failed.
+   * Unless there was an error, CI scopes are unaffected, and issue scopes are affected only by the
+   * {@code issues} section of the catalog.
    */
   private boolean dependsOnChange(Scope scope, Context previous) {
     if (previous.error() != null || context.error() != null) {
@@ -306,7 +308,9 @@ final class OrganisationPlanner {
 
   /**
    * Recalculates the size of each delivery scope that has a task. If a repository has moved from
-   * one scope to another, it adds tasks for both scopes and returns them.
+   * one scope to another, it adds tasks for both scopes.
+   *
+   * @return the scopes that a repository has moved into or out of
    */
   private Set<Scope> updateDeliveryScopes(List<Task> tasks) {
     Set<Scope> regrouped = new HashSet<>();

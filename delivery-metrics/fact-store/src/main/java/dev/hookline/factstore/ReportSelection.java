@@ -11,13 +11,14 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Builds the SQL that selects deployment reports, leaving out those that Flux repeats within a day.
- * The delivery rules would drop these repeats too, but one Flux Kustomization sends up to half a
- * million a year.
+ * Builds the SQL that selects deployment reports. It skips a Flux report that only repeats the
+ * previous revision on the same day. The delivery rules would drop these repeats too, but they are
+ * too many to load: one Flux Kustomization sends up to half a million a year.
  *
- * <p>A late report can change whether the next one is a repeat: if B arrives between two reports of
- * A, the second A is a rollback. Reports with the same {@link FluxReportIds day and target}
- * therefore share one id in {@link ChangedIds}, and are read again together.
+ * <p>A late report can change whether the next one is a repeat: if a report of revision B turns up
+ * between two reports of revision A, the second A is a rollback. Reports with the same {@link
+ * FluxReportIds day and target} therefore share one id in {@link ChangedIds}, and are read again
+ * together.
  */
 final class ReportSelection {
   /** The SQL equivalent of {@link #changedId}. */
@@ -35,8 +36,8 @@ final class ReportSelection {
           WHERE state != previous_state))""";
 
   /**
-   * Maps each table that shows which commits a repository contains to its commit hash column. The
-   * first 7 characters of these columns are indexed.
+   * The commit hash column of each table, by table name, that is searched to find a commit's
+   * repository. The first 7 characters of these columns are indexed.
    */
   static final Map<String, String> HASH_COLUMNS =
       Map.of("commits", "sha", "pushes", "after_sha", "pull_requests", "merge_commit_sha");

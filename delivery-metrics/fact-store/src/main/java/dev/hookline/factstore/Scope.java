@@ -5,7 +5,7 @@ import dev.hookline.facts.scope.RepositoryKey;
 /**
  * Identifies a set of objects whose facts are computed together, such as one repository's CI runs.
  *
- * @param name unique within the organisation, such as {@code ci/github/7} /
+ * @param name unique within the organisation, such as {@code ci/github/7}
  */
 public record Scope(String org, String name) {
 

@@ -20,8 +20,8 @@ final class ScopeCache {
    * The state of a delivery scope that is kept from one update to the next.
    *
    * @param workflows the deploying workflows of each repository, at the time the objects were read
-   * @param bytesPerObject the estimated heap per object. It excludes links and fact rows, whose
-   *     number depends on the services.
+   * @param bytesPerObject the estimated heap per object. It excludes fact rows and the links from
+   *     changes to deployments, which {@link StoredRows#bytes} counts.
    */
   record Entry(
       Map<RepositoryKey, List<String>> workflows,
@@ -76,8 +76,8 @@ final class ScopeCache {
     }
 
     /**
-     * Adds the size of a cache entry that the computation has taken out of the cache. The
-     * reservation's limit grows by the same amount, up to the whole heap budget.
+     * Charges this reservation for an entry that the computation has taken out of the cache. The
+     * reservation's limit grows by the entry's size, up to the whole heap budget.
      */
     void takeOver(long cachedBytes) {
       limit = Math.min(maxBytes, limit + cachedBytes);
@@ -104,8 +104,8 @@ final class ScopeCache {
   }
 
   /**
-   * Starts a reservation. A batch of small scopes is limited to a quarter of the budget, because it
-   * may run at the same time as a large scope.
+   * Starts tracking the heap usage of one computation. A large computation may use the whole
+   * budget. Any other is limited to a quarter, because it may run at the same time as a large one.
    */
   Reservation reserve(boolean large) {
     return new Reservation(large ? maxBytes : maxBytes / 4);

@@ -12,7 +12,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The stored state of the scopes in one update. Read it before reading the scopes' objects.
+ * The state in which an update finds its scopes in ClickHouse, and the version that it will write.
+ * It must be read before the scopes' objects.
  *
  * @param byScope the mark of each scope, which is its row in {@code fact_scopes}
  * @param version the version for the update's rows: the current time in microseconds, raised above
@@ -89,7 +90,10 @@ record ScopeMarks(Map<Scope, Mark> byScope, long version, Set<String> tablesWith
     return new ScopeMarks(marks, Collections.max(versions.values()) + 1, versions.keySet());
   }
 
-  /** Returns the SQL condition for the rows of some scopes of one organisation. */
+  /**
+   * Returns the SQL condition that selects the rows of the given scopes. The list must not be
+   * empty, and all its scopes must belong to one organisation.
+   */
   static Sql condition(List<Scope> scopes) {
     return Sql.of("org = {org:String} AND scope IN {scopes:Array(String)}")
         .bind("org", scopes.get(0).org())

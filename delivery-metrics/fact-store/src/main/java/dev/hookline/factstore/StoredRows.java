@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class StoredRows implements FactSink {
 
-  /** A row to insert. Its content is in RowBinary. */
+  /** A fact row or a tombstone to insert. Its content is in RowBinary. */
   record Write(Scope scope, FactTable table, long rowId, byte[] content, boolean isDeleted) {}
 
   private static final int ROW_BYTES = 120;
@@ -93,7 +93,7 @@ final class StoredRows implements FactSink {
   /**
    * Reads the stored facts of the given scopes, which belong to one organisation.
    *
-   * @param part a condition that selects a part of the facts, or {@link Conditions#ALL} /
+   * @param part a condition that selects a part of the facts, or {@link Conditions#ALL}
    */
   static Map<Scope, StoredRows> read(
       ClickHouseClient clickHouse,
@@ -145,8 +145,8 @@ final class StoredRows implements FactSink {
   }
 
   /**
-   * Returns the sum of {@code bitXor(row_id, version)} over the rows, including all writes that
-   * have been flushed.
+   * Returns the checksum of the rows as they will be stored once the writes that {@link #compare}
+   * has emitted are inserted. It is the sum of {@code bitXor(row_id, version)}.
    */
   long checksum() {
     return checksum;
@@ -219,8 +219,8 @@ final class StoredRows implements FactSink {
 
   /**
    * Returns the row in which to store a fact. Several facts may have the same key and arrive in any
-   * order. Among the rows with that key that no fact has taken yet, it therefore prefers one with
-   * equal content. If all are taken, it adds a row.
+   * order, so it prefers a free row with that key and equal content, which needs no write.
+   * Otherwise it takes any free row with that key, or adds a row.
    */
   private Row rowFor(FactTable table, long keyHash, long hash) {
     Row free = null;

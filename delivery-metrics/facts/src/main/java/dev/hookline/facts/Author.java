@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The author of a change, and the team that the change counts for.
  *
- * @param login the newest login; null if it is unknown
+ * @param login the author's most recent login name; null if it is unknown
  * @param kind {@code human}, {@code bot} or {@code agent}
  * @param teams the one {@link People#teams team} that the change counts for, or none
  */

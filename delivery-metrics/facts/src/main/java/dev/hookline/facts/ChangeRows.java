@@ -44,7 +44,10 @@ final class ChangeRows {
     this.reviews = reviews;
   }
 
-  /** Returns the fact rows of a change, including the row of its pull request if it has one. */
+  /**
+   * Returns the fact rows of a change, including the row of its pull request if it has one. A
+   * direct commit that reverts a pull request gets no rows.
+   */
   List<Fact> of(Change change) {
     List<Fact> rows = new ArrayList<>();
     PullRequestHistory request = change.request();
@@ -74,8 +77,9 @@ final class ChangeRows {
   }
 
   /**
-   * Adds the row of a change. Once one of the change's services has deployed it, each of its other
-   * services also gets a {@link SharedChangeFact} with that service's own deployment and lead time.
+   * Adds the row of a change, which describes its first deployment by any service. If the change is
+   * deployed and belongs to several services, each of the others gets a {@link SharedChangeFact}
+   * with its own deployment and lead time.
    */
   private void add(
       Consumer<Fact> rows,

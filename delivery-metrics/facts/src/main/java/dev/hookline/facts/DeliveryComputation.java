@@ -129,8 +129,9 @@ public final class DeliveryComputation {
 
   /**
    * Returns one row that maps a service to its repository, and one for each of its Jira projects. A
-   * service without deployments, changes, pull requests and pushes gets no rows. Such a service may
-   * belong to another scope, and be here only because a correction moved one of its incidents.
+   * service without deployments, changes, pull requests or branch pushes gets no rows, because it
+   * may belong to another scope. That happens when a correction moves one of its incidents into
+   * this scope.
    */
   private Stream<ServiceFact> serviceRows(Service service, ServiceDirectory directory) {
     History history = service.changes().history();

@@ -29,8 +29,8 @@ final class DeploymentRows {
       Set.of("failure", "error", "cancelled", "timed_out", "skipped");
 
   /**
-   * Everything needed to build a deployment's row, except for the data about people. It is cheap to
-   * create and compare, so it is used to detect which rows have changed.
+   * The input from which a deployment's row is built, apart from the authors' teams. Inputs are
+   * cheap to create and compare, so an update compares them to find the rows that have changed.
    *
    * @param first the first successful deployment of the rollout; null if the deployment is not part
    *     of a rollout

@@ -14,8 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Holds the current {@link People} and {@link ServiceDirectory} of an organisation. An update may
- * replace both, so code that outlives an update must keep a reference to this holder rather than to
- * them.
+ * replace both, so long-lived code must get them from this holder each time.
  */
 public final class OrganisationDirectory {
   private People people;
@@ -27,8 +26,8 @@ public final class OrganisationDirectory {
   }
 
   /**
-   * Replaces both directories, and returns the names (such as logins and repository names) that now
-   * resolve differently.
+   * Replaces the people and the service directory, and returns the names (such as logins and
+   * repository names) that now resolve differently.
    */
   public Lookups update(People newPeople, ServiceDirectory newDirectory) {
     List<NameIndex<?>> earlier = indexes();
@@ -37,10 +36,7 @@ public final class OrganisationDirectory {
     return Lookups.changedBetween(earlier, indexes());
   }
 
-  /**
-   * Returns the working hours of the first of these teams that has its own, or else those of the
-   * organisation.
-   */
+  /** Returns the working hours of the first team that defines any, or else the organisation's. */
   WorkingHours hoursOf(List<String> teams) {
     return directory.catalog().workingHours().hoursOf(teams);
   }

@@ -108,8 +108,9 @@ final class PullRequestRows {
   }
 
   /**
-   * Returns the earliest author date of a pull request's commits, or null if none is known. A
-   * commit created by the merge itself is ignored, because it does not show when the work began.
+   * Returns when the earliest commit of a pull request was {@linkplain Change#writtenAt written},
+   * or null if none is known. A commit created by the merge itself is ignored, because it does not
+   * show when the work began.
    */
   private static @Nullable Instant firstCommitAt(PullRequestHistory request, List<Commit> commits) {
     PullRequest latest = request.latest();

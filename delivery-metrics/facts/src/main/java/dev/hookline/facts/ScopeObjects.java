@@ -39,8 +39,9 @@ public final class ScopeObjects {
   private final RepositoryObjects withoutRepository = new RepositoryObjects("", 0);
 
   /**
-   * Maps each repository key to the properties that must not change in an incremental update: name,
-   * default branch, archived flag and, for an imported clone, the key of the original repository.
+   * The name, default branch and archived flag of each repository, by repository key. For an
+   * imported git clone, it also has the key of the original repository. If any of these changes,
+   * the scope must be computed from scratch.
    */
   private final Map<String, List<?>> layout = new HashMap<>();
 
@@ -50,7 +51,8 @@ public final class ScopeObjects {
   private final List<IncidentCandidate> incidents;
 
   /**
-   * Creates a scope whose repositories have no objects yet.
+   * Creates the input for a scope. The repositories' own objects, such as pull requests, are added
+   * later with {@link #add}.
    *
    * @param corrections the corrections from the catalog that apply
    * @param keys the scope's repositories

@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  * @param pending the changes that were merged into a branch that the service deploys, but are not
  *     deployed yet
  * @param live the changes that are running in production, except those whose revert is running too
- * @param certain the changes that the current deployments are known, and not just guessed, to
- *     contain
+ * @param certain the changes that are known for certain to be in a running deployment, without
+ *     relying on a guess
  * @param failed the changes whose first deployment failed
  */
 record ServiceChangeStatus(

@@ -167,7 +167,10 @@ final class ServiceLinks {
     return servicesWhere(service -> service.coversPaths(paths));
   }
 
-  /** Returns the team of these services; empty if they have no team, or several teams. */
+  /**
+   * Returns the team that owns the named services; empty if none of them has a team, or if they
+   * have different teams.
+   */
   String teamOf(List<String> serviceNames) {
     keys.read(SERVICES);
     return Service.commonTeam(

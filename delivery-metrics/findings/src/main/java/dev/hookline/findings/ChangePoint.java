@@ -22,7 +22,7 @@ final class ChangePoint {
    */
   private static final int MIN_ACTIVE_WEEKS = 10;
 
-  /** Minimum weeks and items on each side of a split. */
+  /** Minimum number of weeks with data on each side of a split. */
   private static final int MIN_WEEKS = 3;
 
   private static final int MIN_ITEMS = 6;

@@ -12,8 +12,8 @@ import java.util.TreeMap;
 
 /**
  * Describes what else shifted in the same weeks as a finding, such as the size of pull requests.
- * Each candidate must pass the {@link ChangePoint} test on its own. A coincidence does not prove a
- * cause, so the sentence never says "because".
+ * Another measure is mentioned only if it passes the {@link ChangePoint} test itself. A coincidence
+ * does not prove a cause, so the description never says "because".
  */
 final class CoincidenceFinder {
 

@@ -40,9 +40,9 @@ record FindingGroup(Finding main, List<Finding> effects) {
   }
 
   /**
-   * Follows the causes of a finding, and returns the one that has no cause itself. There are no
-   * cycles, because a cause is either about one of the subject's services, or is the subject's own
-   * lead time shift or stall.
+   * Returns the root cause of a finding, or the finding itself if no other one explains it. The
+   * recursion ends, because each step leads either from a team or the organisation to one of its
+   * services, or to a lead time shift or stall of the same subject.
    */
   private static Finding mainOf(Finding finding, List<Finding> all) {
     Optional<Finding> whole = all.stream().filter(other -> includes(other, finding)).findFirst();
@@ -92,7 +92,8 @@ record FindingGroup(Finding main, List<Finding> effects) {
 
   /**
    * Returns a line for each effect, such as "Also slower: team web". If the main finding is a lead
-   * time shift, the shift of its stage gets no line, because the finding's text already names it.
+   * time shift, an effect in the stage that changed most, such as the wait for the first review,
+   * gets no line, because the main finding already names that stage.
    */
   List<String> effectLines() {
     return effects.stream()

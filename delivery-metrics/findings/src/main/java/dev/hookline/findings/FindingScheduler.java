@@ -23,8 +23,8 @@ import java.util.TreeMap;
 public final class FindingScheduler {
 
   /**
-   * How often to call {@link #updateDue}. Findings are computed once an import has added no events
-   * between two calls.
+   * How often to call {@link #updateDue}. An import is assumed to have finished if it adds no
+   * events between two calls.
    */
   public static final Duration POLL_INTERVAL = Duration.ofSeconds(10);
 
@@ -78,8 +78,9 @@ public final class FindingScheduler {
   }
 
   /**
-   * Returns the organisations whose findings need to be recomputed, each with its number of events
-   * before the previous clock hour. It needs only the read-only analyst user.
+   * Returns the organisations whose findings need to be recomputed, each with its number of past
+   * events, as the class comment defines them. ClickHouse's read-only analyst user can run the
+   * query.
    *
    * @param now the current time on ClickHouse's clock
    */

@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
  * The observed values ("items") of one measure in the last {@link #WEEKS} weeks, such as the lead
  * time of each change. An item belongs to the week in which it ends.
  *
- * @param weeks the items of each week, oldest week first; the last week is still running /
+ * @param weeks the items of each week, oldest week first; the last week is still running
  */
 record Series(Measure measure, List<double[]> weeks) {
 

@@ -4,7 +4,8 @@ package dev.hookline.findings;
  * The most likely change point of a series. {@link ShiftDetector} decides whether it is a finding.
  *
  * @param week index of the first week after the split
- * @param pValue the share of shuffled series that split at least as well
+ * @param pValue the probability that chance alone gives an equally clear change point, estimated by
+ *     shuffling the series
  * @param previous the median or mean before that week
  * @param current the median or mean from that week on
  */

@@ -60,8 +60,9 @@ final class ShiftDetector {
 
   /**
    * Retests the series whose p-value is very small, with more permutations to make it more precise.
-   * This is needed because one shift among many series is significant only at a tiny p-value. When
-   * several series have shifted, a larger p-value suffices, so they share the extra permutations.
+   * This is needed because one shift among many series is significant only at a tiny p-value. The
+   * retested series share a fixed budget of permutations, because the more series have shifted, the
+   * larger a significant p-value may be.
    */
   private static <K> void refineSmallPValues(Map<K, Shift> tested) {
     int imprecise = (int) tested.values().stream().filter(ShiftDetector::isImprecise).count();

@@ -136,9 +136,9 @@ final class ShiftFindings {
   }
 
   /**
-   * Returns a sentence for the finding if the most recent weeks have no data, or if their value is
-   * back near the one before the shift. {@link ChangePoint} finds only one shift per series, so it
-   * would not notice either case.
+   * Returns a sentence saying that the shift may be over, because the last four weeks are back near
+   * the old value, or that those weeks have no data. Returns empty otherwise. {@link ChangePoint}
+   * finds only one shift per series, so it would not notice either case.
    */
   private Optional<String> describeReturn(Shift shift) {
     Measure measure = shift.series().measure();

@@ -8,8 +8,9 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * Decides whether a service with undeployed changes has stopped deploying. The shift test cannot
- * see this, because only deployed changes have a lead time. All times are in epoch seconds.
+ * Decides whether a service with undeployed changes has stopped deploying. A stall does not show up
+ * as a shift in the lead time, because only deployed changes have a lead time. All times are in
+ * epoch seconds.
  *
  * @param deployments the times of the service's deployments in the 26 weeks up to its last one,
  *     ascending

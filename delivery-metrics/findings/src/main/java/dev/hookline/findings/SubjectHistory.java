@@ -8,10 +8,10 @@ import java.util.stream.Stream;
 /**
  * The weekly series of a service, a team or the organisation.
  *
- * @param measured the series as {@code series.sql} returns them. Deployments and merges are not
- *     counted per week yet, but have one value each.
- * @param silentWeeks the weeks in which the organisation has no event about code or deployments,
- *     and that no imported clone covers
+ * @param measured the series as {@code series.sql} returns them, with one value for each deployment
+ *     or merge instead of weekly counts
+ * @param silentWeeks the indexes of the weeks in which the organisation has no data about code or
+ *     deployments, such as those between an import and the first webhook
  */
 record SubjectHistory(Subject subject, Map<Measure, Series> measured, Set<Integer> silentWeeks) {
 
@@ -22,8 +22,8 @@ record SubjectHistory(Subject subject, Map<Measure, Series> measured, Set<Intege
   private static final double MAX_SHARE_OF_OTHER_SERVICES = 0.2;
 
   /**
-   * A service that starts or ends within this many weeks of a shift is treated as doing so at the
-   * shift.
+   * If a service's activity starts or ends within this many weeks of a shift, the service counts as
+   * active on only one side of the shift.
    */
   private static final int MARGIN_WEEKS = 2;
 

@@ -44,7 +44,7 @@ record Weeks(String org, Instant now, ZoneId zone) {
 
   /**
    * Loads a query from this package's resources, and binds {@code org}, {@code tz}, {@code now} and
-   * {@code from}. The last is the start of the week {@code fromWeek}.
+   * {@code from}, which is the start of the week with the index {@code fromWeek}.
    */
   Sql query(String file, int fromWeek) {
     return Sql.of(new SqlFiles(Weeks.class, "dev/hookline/findings").read(file))

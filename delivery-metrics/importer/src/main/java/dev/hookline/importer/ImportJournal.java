@@ -20,8 +20,8 @@ import java.util.Map;
 
 /**
  * A file that records which steps of an import have finished, and what they skipped. It only saves
- * API requests, so it is safe to lose. It is ignored if the catalog's deployments, production
- * environments, incidents or services have changed, or if ClickHouse has lost events since.
+ * API requests, so it is safe to lose. It is ignored if, since it was written, ClickHouse has lost
+ * events or the catalog's deployments, production environments, incidents or services have changed.
  */
 final class ImportJournal {
   private static final ObjectMapper JSON = new ObjectMapper();

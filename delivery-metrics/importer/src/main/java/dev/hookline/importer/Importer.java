@@ -154,8 +154,8 @@ public final class Importer {
   }
 
   /**
-   * Makes the next run read the whole history instead of only the changes. If no import has
-   * finished since the last call, the next run still resumes the interrupted one.
+   * Makes the next run read the whole history instead of only the changes. If that run is
+   * interrupted, calling this method again does not discard its progress.
    */
   public void forgetLastImport() throws IOException {
     if (Files.exists(lastImportFile())) {

@@ -77,7 +77,7 @@ final class KnownEvents {
 
   /**
    * Records the key of an event that the import has read. Returns true if the event must be sent,
-   * because it is neither stored nor was added before.
+   * because it is neither stored nor a repeat of one that this import has already read.
    */
   boolean add(EventKey key) {
     return matcher.add(key);

@@ -75,8 +75,9 @@ public final class MissingEventSender {
   }
 
   /**
-   * Returns whether an earlier import sent this event, as opposed to a webhook. Imports emit events
-   * in a fixed order, so the caller can then skip the events that precede it.
+   * Returns whether an earlier import sent this event, as opposed to a webhook. If so, the caller
+   * can skip what an import always sends before this event, such as a workflow run's earlier
+   * attempts.
    */
   public boolean wasImported(String eventType, JsonNode payload) {
     return known.wasImported(keyOf(eventType, payload.toString()));

@@ -29,8 +29,8 @@ public final class StepRun {
   }
 
   /**
-   * Returns the time from which this step must read changes, which is shortly before the end of the
-   * previous import. It is the epoch for the first import.
+   * Returns the time from which this step must read changes, which is shortly before the cutoff of
+   * the last import that completed the step. It is the epoch if no import has completed it.
    */
   public Instant changedSince() {
     return changedSince;

@@ -89,7 +89,7 @@ public abstract class Benchmark implements Callable<Integer> {
     return startStack(directory, ROOT.resolve("conf/demo.yaml"), sync);
   }
 
-  /** Starts the whole product with another settings file for its gateway. */
+  /** Starts the whole product, with the given gateway settings file instead of conf/demo.yaml. */
   protected static Supervisor startStack(
       DataDirectory directory, Path gatewaySettings, boolean sync) {
     CliContext context =

@@ -14,8 +14,10 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * A snapshot of the CPU time in nanoseconds that a set of processes, and their JIT compiler
- * threads, have used so far.
+ * A snapshot of the CPU time that a set of processes have used so far.
+ *
+ * @param nanosByCompiler the CPU time of each JIT compiler thread of those processes, keyed by the
+ *     thread's directory under {@code /proc}
  */
 public record CpuTimes(Map<ManagedService, Long> nanosByService, Map<Path, Long> nanosByCompiler) {
 

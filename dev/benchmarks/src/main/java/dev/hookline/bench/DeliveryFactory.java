@@ -47,7 +47,7 @@ public final class DeliveryFactory {
     this.bodies = bodies;
   }
 
-  /** Returns a factory for the 16 examples whose size is closest to the given one. */
+  /** Returns a factory that uses the 16 example payloads whose size is closest to {@code bytes}. */
   public static DeliveryFactory near(int bytes) {
     return new DeliveryFactory(
         examples().stream()

@@ -25,8 +25,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /**
- * Measures the throughput of the whole stack, from the HTTP request to the audited row. The CPU
- * time of the load generator is not included.
+ * Measures the throughput of the whole stack, from the HTTP request until the event is in
+ * ClickHouse and has been audited. The reported CPU time does not include the load generator.
  */
 @Command(
     name = "end-to-end",

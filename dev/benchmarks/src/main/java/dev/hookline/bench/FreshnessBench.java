@@ -20,7 +20,9 @@ import java.util.UUID;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Measures how long an accepted event takes to become visible. */
+/**
+ * Measures the time from the gateway's 2xx response until a query in ClickHouse returns the event.
+ */
 @Command(
     name = "freshness",
     description = "Measure the time from the gateway's 2xx to the row in v_events.")

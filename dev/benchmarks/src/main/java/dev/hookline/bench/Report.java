@@ -7,7 +7,9 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Collects a benchmark's measurements, and checks those that have a goal against it. */
+/**
+ * Collects a benchmark's measurements, and checks whether they meet their goals, if they have any.
+ */
 public final class Report {
   private final List<Figure> figures = new ArrayList<>();
 

@@ -13,15 +13,16 @@ import java.util.Map;
 /**
  * The test results and the log of one JVM that {@code ./hookline test} has started.
  *
- * @param results the last result of each test and container
+ * @param results the result of each test and JUnit container, such as a class; a failure stays
+ *     unless a rerun passed
  * @param flaky the tests that failed, and passed when they ran again
  */
 record JvmRun(Path log, List<Result> results, List<Result> flaky) {
   private static final ObjectMapper JSON = new ObjectMapper();
 
   /**
-   * Reads the results from a JVM's directory. If the JVM ended early or found no test, an extra
-   * failure is added.
+   * Reads the results from the directory to which a test JVM wrote them. If the JVM crashed, timed
+   * out or found no test, the results always include a failure.
    */
   static JvmRun read(Path directory) throws IOException {
     Map<String, Result> latest = new LinkedHashMap<>();

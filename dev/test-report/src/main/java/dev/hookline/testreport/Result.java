@@ -1,14 +1,15 @@
 package dev.hookline.testreport;
 
 /**
- * The status of one test or test container, which is one line of a results file.
+ * The status of one test or JUnit container, such as a class, stored as one line of a results file.
  *
- * @param id JUnit's unique id of the test or its container
+ * @param id JUnit's unique id of the test or container
  * @param className the qualified name of the top-level class, or the name of the test engine
- * @param name the display names below that class; empty for the class itself
- * @param isTest false for a container, such as a class
- * @param text the failure, the reason for a skip, or a one-line result that a passed test has
- *     published for the summary
+ * @param name the path of display names within the class, joined by {@code " > "}; empty for the
+ *     class itself
+ * @param isTest false for a container
+ * @param text the failure, the reason for a skip, or the line that a passed test has published for
+ *     the summary as a {@code headline} report entry
  */
 record Result(
     String id,

@@ -36,8 +36,8 @@ public final class Summary {
    * Prints the summary, and exits with 0 only if at least one test has passed and nothing has
    * failed.
    *
-   * @param arguments the options to show in the command that reruns a failed test, followed by the
-   *     directory of each JVM
+   * @param arguments first, one string of options to append to the printed command for rerunning a
+   *     failed test; then the results directory of each test JVM
    */
   public static void main(String[] arguments) throws IOException {
     List<JvmRun> runs = new ArrayList<>();

@@ -103,8 +103,8 @@ public final class AlertRule {
   }
 
   /**
-   * Returns the maximum age of a result row, by its {@code at} column, at which it still triggers a
-   * message. This is also the message's time to live.
+   * Returns how old a result row's {@code at} time may be for the row to trigger a message. The
+   * same duration is the message's time to live.
    */
   public Duration expire() {
     return Durations.parse(header.get("expire"));

@@ -17,9 +17,9 @@ import java.util.Optional;
  * @param url receives the POST requests; may hold <code>{subject}</code>
  * @param topic the Kafka topic to write to, instead of a URL
  * @param template a built-in template, or a JSON file in the directory of the rules
- * @param fields further values for the template
+ * @param fields values for the template's placeholders, by name, such as {@code routing_key}
  * @param headers HTTP headers added to each request; an empty one is skipped
- * @param secrets the secrets that each add a signature to the request; an empty entry is skipped
+ * @param secrets the secrets with which each request is signed; an empty entry is skipped
  * @param timeout the timeout of one attempt; a worker's lease on a message lasts twice as long
  * @param concurrency concurrent requests per worker
  */

@@ -68,7 +68,8 @@ record MessageFactory(AlertRule rule, DestinationConfig destination, BodyTemplat
   /**
    * Creates the message for one row.
    *
-   * @param causedAt null if the rule has no {@code at} column
+   * @param causedAt the time in the row's {@code at} column; null if the rule has no {@code at}
+   *     column
    */
   Message create(String org, ObjectNode row, @Nullable Instant causedAt) {
     String subject = row.path("subject").asText();
@@ -140,8 +141,9 @@ record MessageFactory(AlertRule rule, DestinationConfig destination, BodyTemplat
   }
 
   /**
-   * Returns one copy of the result row for each item of a bulleted list, at most 20. In the n-th
-   * copy, each array column that the line refers to is replaced by its n-th element.
+   * Expands a bulleted line of the rule's text into at most 20 list items, and returns the
+   * placeholder values of each. An item is a copy of the row in which each array that the line uses
+   * is replaced by one element: the first for the first item, and so on.
    */
   private static List<ObjectNode> items(String line, ObjectNode row) {
     List<String> arrays =

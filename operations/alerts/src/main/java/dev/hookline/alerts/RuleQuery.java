@@ -83,8 +83,8 @@ public final class RuleQuery {
   private final Map<String, String> types = new LinkedHashMap<>();
 
   /**
-   * The sum of the hashes of the rows whose messages were already emitted, by organisation and
-   * minute.
+   * The checksum of each minute whose messages were already emitted, by organisation and epoch
+   * minute. A checksum is the sum of the rows' hashes.
    */
   private final Map<String, Map<Long, Long>> checksums = new HashMap<>();
 
@@ -141,7 +141,7 @@ public final class RuleQuery {
     return Stream.concat(known.stream(), clickhouse.strings(sql).stream()).distinct().toList();
   }
 
-  /** Returns whether the query may read a table, either directly or through views. */
+  /** Returns whether the query might use the table, either directly or through views. */
   public boolean mayRead(String table) {
     return words.contains(table);
   }
@@ -167,8 +167,8 @@ public final class RuleQuery {
 
   /**
    * Runs the rule, and emits a message for each row whose {@code at} column lies in a time range.
-   * Messages with the same {@code subject} are emitted in order. Those that an earlier call emitted
-   * may be skipped.
+   * Messages with the same {@code subject} are emitted in order. A message that an earlier call
+   * emitted may be skipped or emitted again.
    *
    * @param batches receives the messages; if it throws, the next call emits them again
    * @throws UpdateInProgressException if the application was updating its tables during every

@@ -40,7 +40,10 @@ final class ValueEscaper {
 
   private ValueEscaper() {}
 
-  /** Returns a copy of a row with all strings escaped, except in the {@code payload} column. */
+  /**
+   * Returns a copy of a row with {@link #forText} applied to all strings, except in the {@code
+   * payload} column.
+   */
   static ObjectNode of(JsonNode row) {
     ObjectNode safe = JsonNodeFactory.instance.objectNode();
     row.forEachEntry(

@@ -12,8 +12,9 @@ import java.util.function.Consumer;
  * Recomputes an aggregate, such as {@code v_events_by_hour}, from the events in SQL, and compares
  * the result with the stored aggregate. A row of an aggregate is called a cell.
  *
- * <p>While deliveries arrive, a cell can differ from its events until the job has written its
- * window. The cells are then recounted a few seconds later, to rule out such transient differences.
+ * <p>While deliveries arrive, a cell can differ only because the job has not yet written its hourly
+ * window. If cells differ and deliveries continue, the recount is therefore repeated a few seconds
+ * later.
  */
 final class AggregateRecounter {
 

@@ -36,15 +36,15 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 public final class Audit {
 
   /**
-   * The maximum number of missing events that a partial audit looks up outside the offset ranges.
-   * Any further missing events count as lost.
+   * The maximum number of missing events for which a partial audit looks for a row outside the
+   * audited offsets. Any further missing events count as lost.
    */
   private static final int MAX_SEARCHED_IDENTITIES = 100_000;
 
   /** The job's maximum delay in writing a window: 5 s until it fires, and 1 s until the flush. */
   static final Duration FIRING_AND_FLUSH = Duration.ofSeconds(6);
 
-  /** The progress message that shows that the audit has finished waiting for the job. */
+  /** The progress message that is sent when the recount starts, after the wait for the job. */
   public static final String RECOUNTING = "recounting the aggregates";
 
   private record Reject(String identity, int kafkaPartition, long kafkaOffset, String reason) {}
@@ -112,8 +112,8 @@ public final class Audit {
    * Runs the audit. It may be called again.
    *
    * @param beforeCheck receives the report on the events before the audit waits for the
-   *     application. It is not called without an application, or if the job has not settled.
-   * @return a report whose {@code settled} is false after the timeout
+   *     application. Not called if there is no application, or if the wait for the job timed out.
+   * @return a report whose {@code settled} is false if the timeout expired
    * @throws HooklineException with exit code 2 when Kafka or ClickHouse does not respond
    */
   public AuditReport run(Consumer<AuditReport> beforeCheck) throws InterruptedException {
@@ -276,7 +276,7 @@ public final class Audit {
     return clickHouse.one(Sql.of("SELECT now64(3)"), Instant.class);
   }
 
-  /** Returns the report's coverage. It has no {@code completeUntil} if records were skipped. */
+  /** Returns the coverage. It lacks {@code completeUntil} if earlier records remain unaudited. */
   private AuditReport.Coverage coverage(Start start, OffsetRanges offsets) {
     boolean all = since.isEmpty() || AuditedOffsets.read(clickHouse).isContinuedBy(offsets);
     Instant until =
@@ -348,10 +348,10 @@ public final class Audit {
   }
 
   /**
-   * Looks up the missing events by id, because a redelivered event has its row at the offset of the
-   * first delivery, which may lie before the audited range.
+   * Looks up by id the events that have no row in the audited range, and adds the rows it finds. A
+   * redelivered event has its row at the first delivery's offset, which may be before the range.
    *
-   * @param stopAtLoss whether to stop at the first batch without any row, to report a loss sooner
+   * @param stopAtLoss whether to stop once a batch of ids finds no row, to report a loss sooner
    */
   static void addEarlierRows(
       ClickHouseClient clickHouse,

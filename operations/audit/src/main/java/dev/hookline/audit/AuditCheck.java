@@ -13,7 +13,7 @@ import java.util.function.Consumer;
  */
 public interface AuditCheck {
 
-  /** Loads the check for a full audit; empty if no application is on the class path. */
+  /** Loads the check that {@link Audit} runs; empty if no application is on the class path. */
   static Optional<AuditCheck> load() {
     return ServiceLoader.load(AuditCheck.class).findFirst();
   }
@@ -29,8 +29,7 @@ public interface AuditCheck {
   /**
    * The input of a check.
    *
-   * @param writtenAt the check covers the rows that were inserted before this time, on ClickHouse's
-   *     clock
+   * @param writtenAt rows inserted before this time, on ClickHouse's clock, are checked
    * @param waits the time that the check may spend waiting
    * @param rotation selects the sample to check. It grows as continuous audits pass, so that
    *     successive audits check different rows

@@ -81,8 +81,8 @@ public final class AuditComparison implements AutoCloseable {
     }
 
     /**
-     * Returns the number of rows with this identity, inside and outside the audited offsets. The
-     * rows outside do not count if the identity has only rejects inside.
+     * Returns the number of rows with this identity, inside and outside the audited offsets.
+     * Returns 0 if all of its audited records were rejected and none has a row.
      */
     long allRows() {
       return rows == 0 && rejected == records ? 0 : rows + rowsOutsideRange;
@@ -172,8 +172,8 @@ public final class AuditComparison implements AutoCloseable {
   }
 
   /**
-   * Adds a stored row from outside the offset ranges whose identity also has a stored row inside
-   * the ranges.
+   * Adds a duplicate row, as read without {@code FINAL}, from outside the audited ranges. The same
+   * event must also have a row inside them.
    */
   void physicalRowOutsideRange(EventRow row) {
     addByIdentity(Kind.PHYSICAL_ROW_OUTSIDE_RANGE, row);
@@ -279,9 +279,9 @@ public final class AuditComparison implements AutoCloseable {
   }
 
   /**
-   * Returns whether a reject explains why the Kafka record at its offset has no row. A reject of
-   * another event does not, which can happen after the topic was recreated. A conflict does not
-   * either, because the first event with that identity must still have a row.
+   * Returns whether a reject explains why the Kafka record at its offset has no row. It does not if
+   * it belongs to another event, which can happen after the topic was recreated. Nor does it if its
+   * reason is a conflict, because the first event with that identity must still have a row.
    */
   private static boolean accountsFor(AuditEntry reject, AuditEntry record) {
     return record.kind() == Kind.RECORD

@@ -12,8 +12,9 @@ import java.util.List;
  * A record, reject or row in the temporary files of {@link AuditComparison}. Strings that the
  * comparison does not need are empty.
  *
- * @param detail a reject's reason, or the start of a payload's hash. After the comparison by
- *     offset, it describes how a stored row differs from its Kafka record
+ * @param detail for a reject, its reason; for a record or a physical row, the start of the
+ *     payload's hash. Once a physical row was compared with its Kafka record, it holds their
+ *     difference instead, if any
  */
 record AuditEntry(
     Kind kind, int partition, long offset, String identity, String contentHash, String detail)

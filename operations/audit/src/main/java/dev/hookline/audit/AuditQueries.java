@@ -29,8 +29,8 @@ public final class AuditQueries {
   public static final int MAX_EVENT_IDS = 400;
 
   /**
-   * The maximum number of hours that a query lists with {@code IN}. If there are more, it uses
-   * {@code BETWEEN} the first and the last hour.
+   * The maximum number of hours that a query lists with {@code IN}. With more hours, it filters
+   * with {@code BETWEEN} on the first and the last.
    */
   private static final int MAX_LISTED_HOURS = 3_000;
 
@@ -133,7 +133,7 @@ public final class AuditQueries {
     return query("SELECT ${event_columns} FROM v_events WHERE ${in_range}");
   }
 
-  /** Selects the events after the audited offsets, or in a partition that has no range. */
+  /** Selects the events after the audited offsets, or in a Kafka partition that is not audited. */
   public Sql rowsBeyondRange() {
     return query("SELECT ${event_columns} FROM v_events WHERE ${beyond_range}");
   }
@@ -204,8 +204,9 @@ public final class AuditQueries {
   }
 
   /**
-   * Selects the events that are stored more than once. The columns are {@code in_partition}, {@code
-   * at_offset}, {@code rows}, and {@code blocks} (the number of inserts that wrote these rows).
+   * Selects the events that are stored more than once within the audited offsets. The columns are
+   * {@code in_partition}, {@code at_offset}, {@code rows}, and {@code blocks} (the number of
+   * inserts that wrote these rows).
    *
    * @param limit the maximum number of events, at least 1
    */
@@ -213,7 +214,7 @@ public final class AuditQueries {
     return query(file("stored_copies")).bind("limit", limit);
   }
 
-  /** Selects the identity, partition, offset and reason of each rejected record. */
+  /** Selects the identity, partition, offset and reason of each reject in the audited offsets. */
   public Sql rejectedRows() {
     return query(file("rejected_rows"));
   }

@@ -44,8 +44,8 @@ public record AuditReport(
    * @param startedAt the start time by which audits are sorted; later than that of every stored
    *     audit
    * @param completeUntil if the audit passes, all events accepted before this time are audited. The
-   *     epoch means that no such time is known yet. Empty if the audit started after records that
-   *     no audit has compared
+   *     epoch means that no such time is known yet. Empty if a partial audit skipped earlier
+   *     records that are still unaudited
    * @param continuous whether the worker ran the audit
    * @param afterGap whether Kafka had lost records that no audit had compared
    */
@@ -122,8 +122,9 @@ public record AuditReport(
   }
 
   /**
-   * Returns a copy with the result of the application's check, and with the lines that explain its
-   * timeout, if any.
+   * Returns a copy with the result of the application's check.
+   *
+   * @param timeout the report lines that explain why the check timed out; empty if it did not
    */
   AuditReport with(AuditCheck.Result result, List<Example> timeout) {
     List<Example> all = new ArrayList<>(examples);
@@ -144,9 +145,9 @@ public record AuditReport(
   }
 
   /**
-   * Returns a copy that reports the events which vanished from ClickHouse as {@code lost}. The new
-   * count is the maximum of the old count and these losses, not their sum, because the comparison
-   * with Kafka may have found the same events.
+   * Returns a copy in which events that vanished from ClickHouse count as {@code lost}. The
+   * comparison with Kafka may have found the same events, so the larger of the two counts is used
+   * rather than their sum.
    */
   public AuditReport withLosses(StoredLosses losses) {
     if (losses.events() == 0) {
@@ -190,7 +191,7 @@ public record AuditReport(
   public enum Verdict {
     /** The job caught up and nothing differs. Only a continuous audit can pass without records. */
     PASSED,
-    /** The job did not catch up in time, or {@link AuditReport#failedFields} is not empty. */
+    /** A wait timed out, or {@link AuditReport#failedFields} is not empty. */
     FAILED,
     /** A manual audit had no records to compare and found no difference, so it proves nothing. */
     NOTHING_COMPARED

@@ -12,8 +12,8 @@ import java.util.List;
  * nor change the order of the audits.
  *
  * @param time the earlier of this process's time and ClickHouse's
- * @param order the value of {@code started_at}, by which audits are sorted. It equals {@code time},
- *     unless a wrong clock has dated a stored audit later. It is then 1 ms after that audit
+ * @param order the value of {@code started_at}, by which audits are sorted. It normally equals
+ *     {@code time}. If a wrong clock gave a stored audit a later time, it is 1 ms after that time
  */
 record AuditStart(Instant time, Instant order) {
 

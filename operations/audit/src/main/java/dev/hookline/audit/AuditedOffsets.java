@@ -69,8 +69,8 @@ record AuditedOffsets(String topicId, Map<Integer, Long> ends, Instant completeU
   }
 
   /**
-   * Returns whether the audited offsets are still valid, which they are not if the topic was
-   * recreated or truncated.
+   * Returns whether the audited offsets are still valid: the topic was not recreated, and no
+   * partition now ends before its audited offset.
    */
   private boolean isIn(OffsetRanges log) {
     return topicId.equals(log.topicId())

@@ -100,16 +100,15 @@ public final class ContinuousAudit implements AutoCloseable {
   /** How long the last audit took. The pause before the next audit is shortened by this much. */
   private Duration lastDuration = Duration.ZERO;
 
-  /**
-   * Whether the last audit could not advance {@code complete_until} because a user's table lagged.
-   */
+  /** Whether a lagging typed table kept the last audit from advancing {@code complete_until}. */
   private boolean awaitsTables;
 
   /**
    * Creates the audit, and opens its Kafka consumer.
    *
    * @param connections its ClickHouse client must be allowed to write
-   * @param check the application's check. It runs in every audit, so it must be cheap
+   * @param check the application's check. It runs in every audit that has new records, so it must
+   *     be cheap
    * @param tables reports how far the worker has filled each user's table
    * @param interval the time from the start of one audit to the start of the next
    */
@@ -242,10 +241,10 @@ public final class ContinuousAudit implements AutoCloseable {
   }
 
   /**
-   * Returns the topic's current offset ranges, and remembers their ends as a marker for {@code
-   * time}. Once audits reach the marker, the data is complete until that time. No marker is set if
-   * accepted events may be missing from Kafka: the outbox may hold events, or the log ends before
-   * the job's committed offsets.
+   * Returns the topic's current offset ranges, and remembers that the data is complete until {@code
+   * time} once audits have reached their ends. Nothing is remembered if accepted events may be
+   * missing from Kafka, which is the case if the outbox may hold events or a partition ends before
+   * the job's committed offset.
    */
   private OffsetRanges markEnds(Instant time, Map<Integer, Long> committed) {
     // Check the outbox before the topic, because an event may move to Kafka at any time.
@@ -310,9 +309,9 @@ public final class ContinuousAudit implements AutoCloseable {
   }
 
   /**
-   * Stores the report and returns it. A failure without lost events is stored only if the next
-   * audit fails too, because a job restart, a rebuild or an erasure can cause a transient
-   * difference.
+   * Stores the report and returns it. A job restart, a rebuild or an erasure can cause a transient
+   * difference, so the first failure without lost events is not stored, and the result is empty. If
+   * the next audit fails too, its report is stored.
    */
   private Optional<AuditReport> store(AuditReport report) {
     if (!report.passed() && report.findings().lost() == 0 && !differedBefore) {

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 
 /**
  * Records detached ClickHouse parts as data losses. It watches the job's tables except {@code
- * normalized_events}, which {@link LossDetector} checks event by event. The loss stays open until
+ * normalized_events}, which {@link LossDetector} checks event by event. A loss is reported until
  * {@link #resolve} is called, even if the part is dropped in the meantime.
  */
 public final class DetachedPartTracker {
@@ -33,10 +33,10 @@ public final class DetachedPartTracker {
    * Selects the detached parts that are not recorded yet, and whether each is harmless.
    *
    * <p>A broken part is harmless if other parts contain its first and last block numbers, as after
-   * a power cut during a merge. In the server's first 8 minutes, only parts from before its start
-   * count, because a newer part may reuse the numbers. Later, all parts count, because ClickHouse
-   * has by then removed old parts that it has merged. Broken parts of replicated tables are
-   * ignored, because ClickHouse fetches them again.
+   * a power cut during a merge. For 8 minutes after a server start, only parts from before the
+   * start are considered, because a newer part may reuse the numbers. After that all parts are,
+   * because ClickHouse has by then removed the old parts that it merged into newer ones. Broken
+   * parts of replicated tables are ignored, because ClickHouse fetches them again.
    */
   private static final String NEW_PARTS =
       """
@@ -71,7 +71,8 @@ public final class DetachedPartTracker {
   }
 
   /**
-   * Records newly detached parts as losses. Call it before a repair, which can then resolve them.
+   * Records newly detached parts as losses, except for harmless broken parts. Call it before a
+   * repair, because {@link #resolve} affects only the losses that are already recorded.
    */
   public void check() {
     try {

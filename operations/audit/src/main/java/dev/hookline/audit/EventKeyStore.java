@@ -55,6 +55,7 @@ final class EventKeyStore {
   /**
    * The differences between {@code normalized_events} and {@code event_keys} in one month.
    *
+   * @param accepted vanished events whose loss the operator has accepted
    * @param unrecorded stored events that have no key, or that have reappeared after their loss was
    *     accepted
    */
@@ -84,8 +85,8 @@ final class EventKeyStore {
   }
 
   /**
-   * Marks the lost events as accepted, so that they are no longer reported. An event that is
-   * written again later is checked again.
+   * Accepts the loss of the vanished events in these months, so that they are no longer reported.
+   * If such an event is stored again and vanishes again, that is a new loss.
    */
   void acceptLost(Collection<Long> months) {
     insert(months, "is_lost", "writes");

@@ -70,8 +70,8 @@ final class GroupedRows<R extends GroupedRows.Row> implements AutoCloseable {
    * Creates a grouping with a custom memory limit, or one for the overflow of another grouping.
    *
    * @param maxGroups the maximum number of groups in memory
-   * @param level how many times the rows were split before; each level uses different bits of the
-   *     hash
+   * @param level 0, or the nesting depth of an overflow grouping; each level chooses a row's file
+   *     by different bits of the hash
    */
   GroupedRows(RowReader<R> reader, int maxGroups, int level) {
     this.reader = reader;

@@ -24,9 +24,10 @@ import java.util.Optional;
 final class IncrementalAudit {
 
   /**
-   * The ClickHouse settings that let queries with {@code FINAL} use skip indexes. ClickHouse's
-   * exact mode is off, because one small new part would make it read a whole month. {@code FINAL}
-   * can then miss a duplicate, so the audit searches for duplicates in a separate query.
+   * The ClickHouse settings that let queries with {@code FINAL} use skip indexes. {@code
+   * use_skip_indexes_if_final_exact_mode} is off, because one small new part would make it read a
+   * whole month. {@code FINAL} can then miss a duplicate, so the audit searches for duplicates in a
+   * separate query.
    */
   static final Map<String, String> SETTINGS =
       Map.of(

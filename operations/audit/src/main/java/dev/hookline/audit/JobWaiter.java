@@ -12,13 +12,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Waits until the job has written all rows for the given offset ranges, including the hourly
- * windows. It first waits for {@link CatchUp}, then for the windows to fire and be flushed once,
- * and finally until two consecutive row counts are equal. Not thread-safe.
+ * windows. It first waits until the job has processed the offsets (see {@link CatchUp}), then long
+ * enough for the windows to fire and be flushed, and finally until two consecutive row counts are
+ * equal. Not thread-safe.
  */
 public final class JobWaiter {
 
   /**
-   * The time between two row counts. It is long enough for both inserts of a flush that is split.
+   * The time between two row counts. If the job splits a flush into two inserts, this is long
+   * enough for both to arrive.
    */
   private static final Duration COUNT_INTERVAL = Duration.ofSeconds(1);
 

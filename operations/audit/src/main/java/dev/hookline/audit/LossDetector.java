@@ -32,16 +32,16 @@ public final class LossDetector {
   private static final Duration STATEMENT_TIMEOUT = Duration.ofHours(1);
 
   /**
-   * How many times row counts that suggest a loss are read again before the keys are compared. The
-   * counts of the two tables also disagree briefly during each insert.
+   * How often to read the row counts again if they suggest a loss, before comparing key by key. The
+   * counts of the two tables differ briefly during each insert, which looks like a loss.
    */
   private static final int MAX_REREADS = 2;
 
   private static final Duration REREAD_DELAY = Duration.ofMillis(150);
 
   /**
-   * Selects each monthly partition's row counts, and whether they have changed since its last
-   * comparison. The partition that was compared longest ago comes first.
+   * Selects each monthly partition's row counts, and whether they suggest a loss or a repair since
+   * its last comparison. The partition that was compared longest ago comes first.
    */
   private static final String PARTITIONS =
       """
@@ -84,7 +84,8 @@ public final class LossDetector {
 
   /**
    * Searches for lost events in the partitions whose row counts suggest a loss, and in at most one
-   * partition that was not searched for a day. Returns all known losses.
+   * partition whose last search was a day or more ago. It also records detached parts, and returns
+   * all known losses.
    */
   public StoredLosses check() {
     List<Partition> partitions = partitions();

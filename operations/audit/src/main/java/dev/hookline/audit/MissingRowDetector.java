@@ -37,8 +37,9 @@ final class MissingRowDetector {
   }
 
   /**
-   * Returns whether any record has no row, was not rejected, and is not a duplicate of a stored
-   * event.
+   * Returns whether a record's row is missing. Rejected records and duplicates of stored events
+   * need no row. One call examines at most {@link AuditQueries#MAX_EVENT_IDS} offsets without a
+   * row.
    */
   boolean anyIn(WebhookLog log, OffsetRanges offsets) {
     duplicates.removeIf(known -> !offsets.contains(known.partition, known.offset));

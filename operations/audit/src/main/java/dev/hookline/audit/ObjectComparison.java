@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Derives the objects, such as pull requests, from the stored payloads again, and compares them
- * with the object tables. A stored row is correct if the event that it names produces exactly this
- * row, and no audited event produces a higher version.
+ * with the object tables. A stored row is correct if the event recorded as its origin produces
+ * exactly this row, and no audited event produces a higher version.
  *
  * <p>Call {@link #readTables}, wait until the job has stored the events behind the rows just read,
  * and then call {@link #compare} once. Not thread-safe.
@@ -37,7 +37,7 @@ public final class ObjectComparison implements AutoCloseable {
   private enum Side {
     /** Read from an object table. */
     STORED,
-    /** Derived from an event that the audit covers. */
+    /** Derived from an audited event. */
     AUDITED,
     /** Derived from an event after the audited offsets, so it need not be stored yet. */
     LATER,
@@ -95,8 +95,9 @@ public final class ObjectComparison implements AutoCloseable {
   }
 
   /**
-   * Checks that each object of the events within the offsets is stored, in that event's version or
-   * a newer one. It looks the objects up by key, and does not compare their content.
+   * Derives the objects from the events within the offsets, and checks that each is stored in the
+   * derived version or a newer one. It looks the objects up by key, and does not compare their
+   * content.
    */
   static List<ObjectFindings> byKeys(ClickHouseClient clickHouse, OffsetRanges offsets) {
     try (var comparison =
@@ -235,9 +236,9 @@ public final class ObjectComparison implements AutoCloseable {
   }
 
   /**
-   * Counts the stored object rows that name one event as their origin, although that event does not
-   * produce them. They count as unverified if a {@link Side#UNREAD} marker was added before them,
-   * and as differing otherwise.
+   * Counts the stored object rows that could not be derived again from their origin event; there is
+   * one instance for each event. The rows count as unverified if the event has an {@link
+   * Side#UNREAD} marker, which must be added first, and as differing otherwise.
    */
   private final class UnmatchedRows {
     final String event;

@@ -18,7 +18,7 @@ final class ParallelSlices {
   /** The maximum number of records in a slice, which limits the memory of ClickHouse's queries. */
   static final int MAX_RECORDS = 100_000;
 
-  /** The minimum number of records for which an additional slice is worth its queries. */
+  /** A range is not split into slices smaller than this, because each slice costs extra queries. */
   private static final int MIN_RECORDS = 10_000;
 
   /**

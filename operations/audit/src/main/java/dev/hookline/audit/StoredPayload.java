@@ -11,7 +11,7 @@ import java.util.Arrays;
 /** Computes the hash that an event's {@code payload} column should have, from its Kafka record. */
 final class StoredPayload {
 
-  /** The size of the largest body that is stored. For a larger body, the column is NULL. */
+  /** The size of the largest body that is stored. For a larger body, {@code payload} is NULL. */
   static final int MAX_BODY_BYTES = 1024 * 1024;
 
   private StoredPayload() {}

@@ -40,8 +40,8 @@ final class TableAudit {
 
   /**
    * Compares the rows, values and aggregates of the users' tables with the events, and returns the
-   * report with the result added. Within the wait budget, it waits for missing rows as long as
-   * their number decreases.
+   * report with the result added. Because the worker may lag behind, it waits for missing rows
+   * until the budget runs out or their number has not decreased for a minute.
    */
   AuditReport compareAll(AuditReport events, WaitBudget waits) throws InterruptedException {
     Scope scope = scope(events, events.offsets(), events.since().isPresent());
@@ -76,8 +76,8 @@ final class TableAudit {
    *
    * @param stored a time by which the events were stored, in epoch milliseconds on ClickHouse's
    *     clock
-   * @param ifBehind the coverage to report if a table is skipped; it must not advance {@code
-   *     complete_until}
+   * @param ifBehind the coverage to report if a table is skipped. It must not advance the time up
+   *     to which the data is reported as complete
    */
   AuditReport compareNew(
       AuditReport events,
@@ -109,8 +109,8 @@ final class TableAudit {
   }
 
   /**
-   * Returns whether the worker has caught up with the users' tables, so that they no longer keep an
-   * audit from advancing {@code complete_until}.
+   * Returns whether the worker has caught up with filling the users' tables. Tables that are
+   * refreshed on a schedule are ignored.
    */
   boolean isUpToDate(Supplier<List<TableProgress>> progress) {
     return behind(Long.MAX_VALUE, progress).allMatch(TableState::isUpToDate);

@@ -96,8 +96,8 @@ public final class TruncatedRowFinder {
 
   /**
    * Returns the rows at this record's offset that were written for a different record, which Kafka
-   * lost in a truncation. If the record has a row of its own, events that are not older than the
-   * record are left out, because a truncation cannot explain them.
+   * lost in a truncation. If the record has a row of its own, another event at its offset counts
+   * only if it was received earlier, because a truncation cannot explain a later one.
    */
   private static List<Row> replaced(List<Row> rows, ConsumerRecord<byte[], byte[]> record) {
     List<Row> others = new ArrayList<>(rows);

@@ -94,7 +94,8 @@ public final class EventLog {
   }
 
   /**
-   * Returns an event's JSON; empty if there is no such event or its payload was too large to store.
+   * Returns an event's JSON; empty if there is no such event or if its payload was too large to
+   * store, has expired or was erased.
    */
   public Optional<String> payload(String source, String eventId) {
     Sql query = Sql.of(PAYLOAD).bind("org", org).bind("source", source).bind("event", eventId);
@@ -109,8 +110,9 @@ public final class EventLog {
   }
 
   /**
-   * Reads the page of the event with the key {@code source:event_id}. The error detail of a
-   * rejected event may quote the payload, so it is left empty unless personal data may be shown.
+   * Reads what the web page shows about one event, whose key is {@code source:event_id}. The error
+   * detail of a rejected event may quote the payload, so it is left empty unless personal data may
+   * be shown.
    *
    * @param objectsOf finds the name and link of each object that the event is about
    */

@@ -28,17 +28,18 @@ import java.util.regex.Pattern;
  *
  * @param name unique, as in the file name, such as {@code event-types}
  * @param page the tab of the web page, as in the directory name, such as {@code pipeline}
- * @param order position among all panels, ascending; the first panel of a page also orders the
- *     page. A panel without this header comes last on its page
+ * @param order the sort key, ascending. Pages are sorted by the lowest order among their panels. A
+ *     panel whose file sets no order comes last on its page
  * @param title display name
  * @param chart how it is drawn: {@code line}, {@code bar}, {@code stacked}, {@code table}, or a
- *     chart that its parser adds
+ *     type that a module adds through {@link PanelParser}
  * @param unit what the vertical axis counts, such as events; empty for a table
  * @param about a description. Its first sentence is the caption, of at most 60 characters. The web
  *     page shows the other sentences behind "Explain"
- * @param explains the name of the explanation that lists the rows behind the panel's numbers, if a
- *     console plugin provides one
- * @param options the further keys of its header, which its {@link PanelParser} allows
+ * @param explains the name of the panel's explanation, if a console plugin provides one. An
+ *     explanation lists the rows behind the numbers
+ * @param options the module-specific keys and values in the SQL file's header; see {@link
+ *     PanelParser}
  * @param sql one SELECT, which may use the {@code org} parameter and those of {@link
  *     TimeRange#bind}
  */
@@ -66,7 +67,7 @@ public record Panel(
     return parametersOf(sql);
   }
 
-  /** Returns whether the header has this option with this value. */
+  /** Returns whether the SQL file's header sets the option to the given value. */
   public boolean has(String option, String value) {
     return value.equals(options.get(option));
   }

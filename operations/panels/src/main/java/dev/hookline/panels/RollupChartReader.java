@@ -34,8 +34,9 @@ final class RollupChartReader {
   private static final int GROUPS = 4;
 
   /**
-   * Matches the names of grouping columns that are assumed to hold no personal data, so their
-   * values are shown even if personal data is hidden.
+   * Matches the names of grouping columns that are assumed to hold no personal data. If all
+   * grouping columns of a rollup match, its chart shows their values even if personal data is
+   * hidden.
    */
   private static final Pattern CATEGORY = Pattern.compile("(.*_)?(currency|status|type|kind|plan)");
 

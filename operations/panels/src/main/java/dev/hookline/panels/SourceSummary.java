@@ -11,12 +11,13 @@ import org.jspecify.annotations.Nullable;
  * @param lastHour the number of stored events that were received in the last hour
  * @param lastReceived the time of the last event in ISO 8601; empty if there was none in the last
  *     day
- * @param refusals the number of requests that the gateway has refused since its start; null if the
- *     gateway has never responded
+ * @param refusals the number of deliveries that the gateway has refused since it started; null if
+ *     unknown
  * @param conflicts the number of unresolved conflicts, which are known event ids that arrived with
  *     a different body
- * @param timeWarning empty unless the time field that the source's YAML names cannot be read
- * @param idWarning empty unless a recent event lacked the id field that the source's YAML names
+ * @param timeWarning a warning if the newest event, or most events of the last day, had no readable
+ *     time in the configured field; otherwise empty
+ * @param idWarning a warning if a recent event lacked the configured id field; otherwise empty
  */
 public record SourceSummary(
     String org,
@@ -30,7 +31,9 @@ public record SourceSummary(
     String timeWarning,
     String idWarning) {
 
-  /** Returns the warning that some events in a batch had no id, with advice on what to do. */
+  /**
+   * Returns the warning that the ids of some events could not be read, with advice on what to do.
+   */
   public static String missingIds(long events) {
     return "the id of %s could not be read, so a hash is used instead, and a retry with other bytes counts twice. For later events, check 'id' in the description"
         .formatted(Numbers.count(events, "event"));

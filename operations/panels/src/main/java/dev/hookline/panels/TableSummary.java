@@ -7,11 +7,12 @@ import org.jspecify.annotations.Nullable;
  * The summary of a typed table, a rollup or a derived table, as the web page shows it.
  *
  * @param name the table's name, qualified with its database
- * @param about a description, whose first sentence gives the number of rows and their age
+ * @param about a description for the user, such as the number of rows and the age of the newest one
  * @param warning empty if there is none
  * @param query an example query for the user to copy
  * @param columns the columns, ordered by descending number of NULLs
- * @param chart for a rollup, its recent windows with a column for each drawn group; otherwise null
+ * @param chart the data for a rollup's chart, with a row for each time window and a column for each
+ *     series; null for other tables, or if there is nothing to draw
  */
 public record TableSummary(
     String name,

@@ -16,7 +16,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Counts the rows and NULLs of the typed and derived tables. */
+/**
+ * Summarizes the typed and derived tables by counting their rows and NULLs, and reads a chart for
+ * each rollup.
+ */
 public final class TableSummaryReader {
 
   /**
@@ -179,8 +182,8 @@ public final class TableSummaryReader {
   }
 
   /**
-   * Runs a counting query. Returns a missing row if it fails, so that one broken table does not
-   * hide the others.
+   * Runs a counting query. Returns {@link ResultRow#MISSING} if it fails, so that one broken table
+   * does not hide the others.
    */
   private ResultRow count(Sql query) {
     try {

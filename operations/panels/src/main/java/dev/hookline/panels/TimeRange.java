@@ -43,8 +43,8 @@ public record TimeRange(Instant from, Instant to, PeriodUnit period, ZoneId zone
    * Parses a range from user input.
    *
    * @param input {@code from}, {@code to}, {@code period} and {@code tz}, each optional. The
-   *     default period suits the length of the range. The optional key {@code at} narrows the range
-   *     to the period that contains that day
+   *     default period suits the length of the range. If the key {@code at} gives a day, the range
+   *     is narrowed to the period, such as the week, that contains this day
    * @throws ParameterException if a value is invalid
    */
   public static TimeRange parse(Map<String, String> input, Instant now) {

@@ -14,7 +14,7 @@ import java.util.function.Consumer;
 
 /**
  * Waits until every event that the gateway has accepted is stored in ClickHouse. An import or a
- * reconciler would otherwise take an event in flight for missing, and send it again.
+ * reconciler would otherwise mistake an event in flight for a missing one, and send it again.
  */
 public interface AcceptedEventsWait {
 

@@ -27,12 +27,12 @@ public final class EventKeyMatcher {
       WHERE org = {org:String} AND source = {source:String} AND startsWith(event_id, {imported:String})
           AND payload_time >= {since:DateTime64(3, 'UTC')}""";
 
-  /** By key, the number of stored events that were not matched yet. */
+  /** For each {@link EventKey#number}, how many stored events {@link #add} can still match. */
   private final Map<Long, Integer> unmatched = new HashMap<>();
 
   private final Set<Long> matched = new HashSet<>();
 
-  /** Creates a matcher whose stored events are the imported events since the given time. */
+  /** Creates a matcher that compares only with imported events, dated {@code since} or later. */
   static EventKeyMatcher importedSince(
       ClickHouseClient clickHouse, String org, EventKeyReader keys, Instant since) {
     Sql importedKeys =
@@ -52,9 +52,9 @@ public final class EventKeyMatcher {
   }
 
   /**
-   * Adds the key of an event that may be missing, and returns true if it is missing. Returns false
-   * if the key matches a stored event or was added before. Each stored event matches at most one
-   * key.
+   * Returns true if the event with this key is new: it matches no stored event, and the key was not
+   * added before. The times of matching keys may differ by a few seconds. A match uses up the
+   * stored event, so it cannot match a second key.
    */
   public boolean add(EventKey key) {
     long number = key.number();

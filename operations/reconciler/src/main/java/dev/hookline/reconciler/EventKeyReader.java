@@ -11,7 +11,8 @@ import dev.hookline.provider.json.FieldReader;
 import java.util.List;
 
 /**
- * Computes the keys of one provider's events, as the job does for the {@code import_keys} column.
+ * Computes the {@link EventKey}s of one provider's payloads, as the job does for the {@code
+ * import_keys} column.
  *
  * @param source the provider's name
  */

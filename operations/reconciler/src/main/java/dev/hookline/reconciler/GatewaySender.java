@@ -21,7 +21,10 @@ import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
  */
 public final class GatewaySender implements Consumer<OutgoingDelivery> {
 
-  /** With a backoff of 1, 2, 4 … seconds, these attempts take about eight minutes. */
+  /**
+   * The maximum attempts per delivery. With a backoff of 1, 2, 4 … seconds, they take about eight
+   * minutes.
+   */
   private static final int MAX_ATTEMPTS = 10;
 
   private static final Duration TIMEOUT = Duration.ofMinutes(1);

@@ -24,10 +24,12 @@ record GitHubHook(String name, String path, Instant createdAt) {
 
   /**
    * Finds the active hooks that deliver to the organisation: those of the GitHub organisation, of
-   * the App, and of the named repositories. If no repository is named and no hook is found, it
-   * searches all repositories, which costs a request each.
+   * the App, and of the named repositories. If no repository is named and neither the GitHub
+   * organisation nor the App has such a hook, it searches all repositories, at one request per
+   * repository.
    *
-   * @param problems receives a line for each inactive hook and each inaccessible repository
+   * @param problems receives a line for each inactive hook and each inaccessible repository, and
+   *     advice if no hook is found
    */
   static List<GitHubHook> find(
       GitHubApi api, String org, List<String> repositories, Consumer<String> problems) {

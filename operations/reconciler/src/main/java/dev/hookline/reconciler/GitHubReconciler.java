@@ -56,7 +56,9 @@ public final class GitHubReconciler {
   /**
    * Finds missed deliveries and requests their redelivery, without waiting for them.
    *
-   * @param repositories the repositories whose own hooks are always checked
+   * @param repositories repositories whose hooks are checked in addition to those of the GitHub
+   *     organisation and the App. If the list is empty and those two have no hook, all repositories
+   *     are searched
    */
   public ReconcileResult run(List<String> repositories) {
     for (GitHubHook hook : GitHubHook.find(api, org, repositories, problems::add)) {
@@ -71,8 +73,8 @@ public final class GitHubReconciler {
   }
 
   /**
-   * Returns the deliveries that GitHub lists for the hook but that are not stored, and records them
-   * as missed.
+   * Returns the hook's recent deliveries that GitHub lists but ClickHouse lacks. It records them as
+   * missed, and records the period as checked.
    */
   private List<GitHubDelivery> compare(GitHubHook hook, HookStateStore state) {
     Instant until = api.now().minus(GitHubDelivery.GRACE);

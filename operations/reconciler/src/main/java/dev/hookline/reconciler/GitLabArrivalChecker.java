@@ -74,8 +74,8 @@ final class GitLabArrivalChecker {
   }
 
   /**
-   * Returns whether another hook has delivered the same event. Each hook uses its own delivery id,
-   * so it compares the bodies. If the stored payload was deleted, it compares {@link EventKey}s.
+   * Returns whether another hook has delivered the same event. Delivery ids differ between hooks,
+   * so the bodies are compared, or the {@link EventKey}s if the stored payload was deleted.
    */
   private boolean arrivedByOtherHook(GitLabDelivery delivery) {
     List<EventKey> keys = KEYS.of(delivery.eventType(), delivery.body().toString());

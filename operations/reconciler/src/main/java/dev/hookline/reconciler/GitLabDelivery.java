@@ -20,7 +20,8 @@ import java.time.Instant;
  * @param eventId the event id in the gateway's response; if the gateway did not acknowledge the
  *     delivery, an id derived from the body, which is the same for all hooks
  * @param deliveryId the {@code Idempotency-Key} header; empty before GitLab 17.4
- * @param eventType empty if the log has no usable body, because of its size or a custom template
+ * @param eventType empty if the logged body is unusable, because it was too large or the hook has a
+ *     custom template
  * @param deliveredAt when the request began
  * @param acknowledged whether a gateway accepted the delivery
  * @param failed whether GitLab counts the response as a failure; a redirect is no failure

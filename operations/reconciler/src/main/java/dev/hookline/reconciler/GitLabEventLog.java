@@ -10,9 +10,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the event log of one GitLab webhook, newest first, and finds the latest period that is
- * missing from it (a gap). A gap arises when GitLab disables a hook after four consecutive
- * failures, because it neither sends nor logs events while the hook is disabled.
+ * Reads the event log of one GitLab webhook, newest first, and finds its most recent gap, which is
+ * a period whose events may be missing. GitLab disables a hook after four consecutive failures, and
+ * neither sends nor logs events until the hook is enabled again.
  */
 final class GitLabEventLog {
   /** The largest page size that GitLab accepts for this list. */
@@ -30,7 +30,10 @@ final class GitLabEventLog {
   private int entriesRead;
   private int consecutiveFailures;
 
-  /** The time by which the hook was enabled again after the run of failures that is being read. */
+  /**
+   * When the hook is known to have been enabled again. If the next (older) entries are failures
+   * that disabled it, the gap ends at this time.
+   */
   private Instant enabledAt;
 
   private @Nullable Gap gap;
@@ -48,7 +51,10 @@ final class GitLabEventLog {
             .iterator();
   }
 
-  /** Returns the next deliveries, oldest first; empty at the end. */
+  /**
+   * Returns the next batch of deliveries, or an empty list at the end. Each batch goes further back
+   * in time, but is itself sorted oldest first.
+   */
   List<GitLabDelivery> nextBatch() {
     List<GitLabDelivery> batch = new ArrayList<>();
     while (batch.size() < BATCH_SIZE && entries.hasNext()) {

@@ -16,8 +16,8 @@ import java.util.function.Consumer;
  *
  * @param name the hook's id
  * @param path the hook's path in GitLab's API
- * @param disabledUntil until when GitLab last disabled the hook; the epoch if it has succeeded
- *     since
+ * @param disabledUntil the end of the last period in which GitLab disabled the hook; the epoch if
+ *     it was never disabled, or a delivery has succeeded since
  */
 record GitLabHook(
     String name, String path, Instant createdAt, boolean disabled, Instant disabledUntil) {
@@ -25,9 +25,9 @@ record GitLabHook(
   /**
    * Finds the hooks that deliver to the organisation: those of the group and of the named projects.
    * If no project is named and the group has no hook, it searches all subgroups and unarchived
-   * projects, which costs a request each.
+   * projects, at one request for each.
    *
-   * @param problems receives a line for each inaccessible project
+   * @param problems receives a line for each inaccessible project, and advice if no hook is found
    */
   static List<GitLabHook> find(
       GitLabApi api, String org, List<String> projects, Consumer<String> problems) {

@@ -53,7 +53,8 @@ public final class GitLabReconciler {
   /**
    * Finds missed deliveries and sends them.
    *
-   * @param projects the projects whose own hooks are always checked
+   * @param projects projects whose hooks are checked in addition to the group's. If the list is
+   *     empty and the group has no hook, its subgroups and projects are searched
    * @param job waits for events in flight before the comparison, because a delivery that timed out
    *     for GitLab may still be in Kafka
    */

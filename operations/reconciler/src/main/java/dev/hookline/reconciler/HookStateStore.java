@@ -51,9 +51,10 @@ final class HookStateStore {
   record Check(Instant from, Instant until, Instant completeUntil) {}
 
   /**
-   * Starts a run: marks the missed deliveries that have since arrived, and returns the last {@link
-   * Check}. Returns empty if there is none. If that check ended before {@code keptFrom}, it reports
-   * the unchecked period as a problem and also returns empty.
+   * Starts a run by recording which missed deliveries have arrived in the meantime. Returns the
+   * previous run's {@link Check} to continue from, or empty on the first run. If that check ended
+   * before {@code keptFrom}, the deliveries in between can no longer be listed, so it reports a
+   * problem and returns empty.
    *
    * @param keptFrom the oldest time for which the provider still lists deliveries
    */
@@ -89,7 +90,10 @@ final class HookStateStore {
     writer.forEach(ofHook(received).bind("since", since), String.class, eventIds);
   }
 
-  /** Returns the ids of the missed deliveries that have not arrived, oldest first. */
+  /**
+   * Returns the event ids of the deliveries since the given time that were recorded as missed and
+   * have still not arrived, oldest first.
+   */
   List<String> missingSince(Instant since) {
     return writer.strings(
         ofHook(
@@ -102,8 +106,8 @@ final class HookStateStore {
   }
 
   /**
-   * Marks the missed deliveries that are now stored as {@code arrived}, so that {@code
-   * v_missed_deliveries} no longer has to search the events for them.
+   * Records the {@code arrived} state for each missed delivery whose event is now stored, so that
+   * {@code v_missed_deliveries} no longer has to look that event up.
    */
   private void recordArrivals() {
     writer.execute(

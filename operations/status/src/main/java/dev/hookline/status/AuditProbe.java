@@ -14,14 +14,13 @@ import java.util.List;
 final class AuditProbe {
 
   /**
-   * Summarizes the stored audits in one row, ignoring those that timed out and those that did not
-   * pass and had nothing to compare. A continuous audit without new records passes, so it is
-   * counted.
+   * Summarizes the stored audits in one row. An audit that did not pass is ignored if it timed out
+   * or had nothing to compare.
    *
-   * <p>A failed continuous audit counts until a later audit, continuous or manual, passes without
-   * leaving out unaudited records. A failed manual audit counts until a manual one passes over the
-   * same records. If the continuous audits have skipped records, {@code gap} is true until a full
-   * audit passes.
+   * <p>A failed continuous audit counts as a failure until a later audit, continuous or manual,
+   * passes and leaves no earlier records unaudited. A failed manual audit counts until a later
+   * manual audit of at least the same period passes. If the continuous audits have skipped records,
+   * {@code gap} is true until a full audit passes.
    *
    * <p>The newest audit is found by {@code started_at}, because the other time columns can go
    * backwards after a clock was wrong.

@@ -23,8 +23,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Reads the row counts, the free disk space, the progress of the application (such as the delivery
- * metrics) and the latest audit.
+ * Reads the part of the status that comes from ClickHouse: row counts, free disk space, audit
+ * results, and the progress of the application, such as the delivery metrics.
  */
 final class ClickHouseProbe {
 
@@ -135,9 +135,9 @@ final class ClickHouseProbe {
   }
 
   /**
-   * Returns a warning for each source whose recent deliveries the gateway has all refused with 401,
-   * and whose last stored event is over an hour old. The number of such sources is added as a
-   * measurement.
+   * Warns about sources that probably use a wrong secret: the gateway has answered at least three
+   * deliveries in a row with 401, and the last stored event is over an hour old. The result also
+   * has the number of such sources.
    */
   private static List<Observation> unauthorizedSources(
       ClickHouseClient clickHouse, JsonNode gatewaySettings) {

@@ -33,9 +33,9 @@ final class ClockProbe {
   private static final Duration MAX_DIFFERENCE = Duration.ofSeconds(30);
 
   /**
-   * If a gateway's clock is off by more than this, it is an error rather than a warning. The
-   * gateway refuses a signed timestamp that is 5 minutes off, and the delivery itself takes some of
-   * that time.
+   * A gateway's clock that is off by more than this is reported as an error instead of a warning.
+   * The gateway refuses deliveries whose signed timestamp is 5 minutes off, and this limit leaves a
+   * minute for the delivery to arrive.
    */
   private static final Duration MAX_GATEWAY_DIFFERENCE = Duration.ofMinutes(4);
 

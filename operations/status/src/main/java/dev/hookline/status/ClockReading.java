@@ -16,8 +16,8 @@ record ClockReading(String host, boolean isGateway, Duration offset, Duration un
   private static final Duration RESOLUTION = Duration.ofSeconds(1);
 
   /**
-   * Creates a reading from the time that a host reported, given the local times at which the
-   * request was {@code sent} and the response was {@code received}.
+   * Creates a reading from one request for a host's time. It assumes that the host read its clock
+   * ({@code shown}) halfway between the local times {@code sent} and {@code received}.
    */
   static ClockReading of(
       String host, boolean isGateway, Instant sent, Instant shown, Instant received) {

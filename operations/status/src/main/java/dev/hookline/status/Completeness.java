@@ -26,7 +26,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The overall verdict on whether the metrics include every accepted event.
+ * A verdict on whether the metrics include every accepted event. A probe uses it to describe a
+ * single problem, and {@link #of(Status)} gives the overall verdict.
  *
  * @param title the verdict in a few words
  * @param reason an explanation in sentences, including what to do
@@ -167,8 +168,8 @@ public record Completeness(Level level, String title, String reason, @Nullable S
   }
 
   /**
-   * Judges whether events are being received, processed and audited in time. It is called once no
-   * stored data is known to be missing or wrong.
+   * Judges whether events are being received, processed and audited in time. The caller has already
+   * checked for missing or wrong data.
    */
   private static Completeness byProgress(Status status, String org) {
     if (Stream.of(GATEWAY, ADMIN).anyMatch(port -> !status.isUp(port) && !status.isUnknown(port))) {

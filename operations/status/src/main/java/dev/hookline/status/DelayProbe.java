@@ -20,7 +20,7 @@ public final class DelayProbe {
 
   /**
    * Asks the worker whether accepted events have waited too long in Kafka. Returns an empty list if
-   * they have not.
+   * they have not, and an {@link UnknownDelay} if the worker does not answer.
    */
   static List<Observation> askWorker(URI worker, Health health) {
     Optional<String> report = health.responds() ? Health.body(worker, "/delay") : Optional.empty();

@@ -20,9 +20,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Reports the gateways' response counts since their start, their settings, and their view of Kafka,
- * Redis and the outbox. If at least one gateway is ready, the gateway counts as up, and each one
- * that is not ready is reported separately.
+ * Reports the gateways' health, settings and delivery counts, and whether they can reach Kafka,
+ * Redis and the outbox. The gateway component counts as up if at least one instance is ready; the
+ * instances that are not ready are then reported as separate problems.
  */
 final class GatewayProbe {
 
@@ -77,8 +77,8 @@ final class GatewayProbe {
   }
 
   /**
-   * Describes the problem of a gateway that is not ready. It is only a warning if a ready gateway
-   * shares its configured host name, which is normal during a rolling update.
+   * Describes the problem of a gateway that is not ready. If another gateway behind the same
+   * configured URL is ready, as is normal during a rolling update, the problem is only a warning.
    */
   private Completeness notReady(GatewayReading gateway) {
     String title = "A gateway is not receiving";
@@ -108,9 +108,10 @@ final class GatewayProbe {
   }
 
   /**
-   * Returns the health of Kafka, the outbox and Redis as one gateway sees them. Kafka's health is
-   * inferred from the gateway's readiness only if the gauge for Kafka is absent, because a gateway
-   * with an outbox is ready even if Kafka is down.
+   * Returns the health of Kafka, the outbox and Redis as one gateway sees them. Each comes from a
+   * gauge in the gateway's metrics. If Kafka's gauge is absent, the gateway's readiness is used
+   * instead, which is less reliable because a gateway with an outbox is ready even if Kafka is
+   * down.
    */
   private Map<Component, Health> stores(GatewayReading gateway) {
     String unreachable = name(gateway) + " cannot reach it";

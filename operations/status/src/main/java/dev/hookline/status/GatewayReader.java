@@ -44,9 +44,10 @@ final class GatewayReader {
   }
 
   /**
-   * Returns one URL for each IP address of the host name. Only addresses of the preferred IP
-   * version are used, so that a dual-stack host counts as one gateway. An https URL is returned
-   * unchanged, because its certificate requires the host name.
+   * Returns one URL for each IP address of the host name, so that each gateway behind that name can
+   * be queried. Only the IP version of the first address is used, so that a dual-stack host counts
+   * as one gateway. The URL is returned unchanged if it has a single address, or uses https, whose
+   * certificate requires the host name.
    */
   static List<URI> addresses(URI listed, List<InetAddress> resolved) {
     List<InetAddress> hosts =

@@ -50,7 +50,7 @@ public record Health(State state, String problem) {
     return state == State.UP;
   }
 
-  /** Returns whether the component has responded, if only with an error. */
+  /** Returns whether the component has responded, even with an error. */
   boolean responds() {
     return state == State.UP || state == State.NOT_READY;
   }

@@ -26,8 +26,8 @@ final class JobProbe {
   private JobProbe() {}
 
   /**
-   * Queries Flink. If {@code withMetrics} is set, it also reads the lag and the number of
-   * duplicates from the job's metrics.
+   * Reads the health of Flink and of the job. If {@code withMetrics} is set, it also reads the
+   * Kafka lag and the number of dropped duplicates from the job's metrics.
    */
   static List<Observation> read(FlinkClient client, Urls flink, boolean withMetrics) {
     List<Observation> found = new ArrayList<>();

@@ -8,7 +8,8 @@ import java.util.List;
 
 /**
  * Reports rows that have vanished from ClickHouse, until the loss is repaired or accepted (see
- * {@link StoredLosses}). Its measurements override those of the {@link AuditProbe}.
+ * {@link StoredLosses}). Until then the audit counts as failed, whatever {@link AuditProbe}
+ * reports.
  */
 final class LossProbe {
 

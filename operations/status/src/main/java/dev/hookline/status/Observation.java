@@ -34,8 +34,8 @@ public sealed interface Observation {
   }
 
   /**
-   * A reason why events are missing even though every component may be up. The first fault
-   * determines the overall {@link Completeness}.
+   * A reason why events are missing even though every component may be up. If there are several
+   * faults, the overall {@link Completeness} reports the first.
    */
   record Fault(Completeness verdict) implements Listed {
     @Override
@@ -45,9 +45,9 @@ public sealed interface Observation {
   }
 
   /**
-   * A problem that lowers the overall {@link Completeness}. Faults and outages take precedence over
-   * concerns. Among concerns, the most severe one wins, and the later one if they are equally
-   * severe.
+   * A problem that lowers the overall {@link Completeness}, such as a stalled partition, but ranks
+   * below a {@link Fault}. Of several concerns, only the most severe one counts, or the later one
+   * if they are equally severe.
    */
   record Concern(Completeness verdict) implements Listed {
     @Override
@@ -59,7 +59,9 @@ public sealed interface Observation {
   /** A problem that does not change the overall {@link Completeness}. */
   record Warning(String text) implements Listed {}
 
-  /** A warning that a source which used to deliver events now gets only 401. */
+  /**
+   * A warning that the gateway now answers all deliveries of a formerly working source with 401.
+   */
   record RefusalWarning(String text) implements Listed {}
 
   /**

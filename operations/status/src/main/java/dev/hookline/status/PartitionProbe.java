@@ -19,9 +19,9 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * Finds stalled Kafka partitions, which have unread records but whose committed offset does not
- * advance although the job completes checkpoints. A job that is merely catching up is not reported,
- * because its offsets advance however far behind it is.
+ * Finds stalled Kafka partitions. A partition is stalled if it has unread records and its committed
+ * offset does not advance, although the job completes checkpoints. A job that is merely catching up
+ * is not reported, because its offsets advance however far behind it is.
  */
 public final class PartitionProbe {
 
@@ -70,9 +70,9 @@ public final class PartitionProbe {
   }
 
   /**
-   * Returns the partitions with unread records whose committed offset does not advance within the
-   * given time. It returns early once all have advanced. The result is empty if no new checkpoint
-   * completes, because offsets are committed only after a checkpoint.
+   * Watches the committed offsets for up to {@code time}, and returns the partitions that have
+   * unread records but did not advance. The result is empty if no new checkpoint completes
+   * meanwhile, because offsets are committed only after a checkpoint.
    */
   static List<String> stalledDuring(
       Duration time, WebhookLog log, Supplier<Optional<?>> latestCheckpoint)

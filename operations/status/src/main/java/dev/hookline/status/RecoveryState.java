@@ -6,9 +6,9 @@ import dev.hookline.clients.clickhouse.Sql;
 import java.util.Optional;
 
 /**
- * Whether the data needs {@code hookline recover}. An audit cannot always detect this, because it
- * compares only the records that Kafka still has. The state is stored in ClickHouse itself, so all
- * components see the same value, and it survives a restart.
+ * Whether the data in ClickHouse needs {@code hookline recover}. The state is recorded because an
+ * audit, which compares only the records that Kafka still has, can miss a loss. It is stored in
+ * ClickHouse, so all components see the same value, and it survives a restart.
  */
 public enum RecoveryState {
   /** The database was created after the job had already run, so earlier events are missing. */

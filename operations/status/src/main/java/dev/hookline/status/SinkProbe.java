@@ -39,15 +39,13 @@ final class SinkProbe {
   private static final Duration MAX_CHECKPOINT_AGE = Duration.ofSeconds(5);
 
   /**
-   * For how long a failed insert marks the job as blocked even though a checkpoint has completed
-   * since. After a restart, checkpoints may complete before the job reaches the rejected rows
-   * again.
+   * How long the job still counts as blocked after a failed insert, even if a checkpoint has
+   * completed since. A checkpoint does not prove that the problem is gone, because the restarted
+   * job may complete one before it reaches the rejected rows again.
    */
   private static final Duration RECENT_FAILURE = Duration.ofSeconds(10);
 
-  /**
-   * A block that a sink cannot write, and the resource id of its TaskManager, which may be empty.
-   */
+  /** A block that a sink cannot write, and the resource id of the sink's TaskManager (or empty). */
   private record Block(String description, String taskManager) {}
 
   private final FlinkClient flink;
@@ -117,8 +115,9 @@ final class SinkProbe {
   }
 
   /**
-   * Counts the skipped blocks. It takes the maximum over a sink's subtasks rather than the sum,
-   * because they all count the files of the same directory.
+   * Reports how many blocks were skipped. For each sink it takes the maximum over the subtasks
+   * rather than the sum, because they all count the files in the sink's {@code
+   * rejectedBlocksDirectory}.
    */
   private static List<Observation> skipped(List<SubtaskMetric> metrics) {
     List<Observation> found = new ArrayList<>();

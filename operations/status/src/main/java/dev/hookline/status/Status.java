@@ -41,7 +41,7 @@ public final class Status {
     all(Measurement.class).forEach(found -> figures.put(found.figure(), found.value()));
   }
 
-  /** Returns a copy with further observations. */
+  /** Returns a copy of this status with the given observations appended. */
   public Status with(List<? extends Observation> more) {
     return new Status(Stream.concat(observations.stream(), more.stream()).toList());
   }
@@ -123,16 +123,16 @@ public final class Status {
   }
 
   /**
-   * Returns the {@code /settings} of one gateway, combined with the refusal counts of all gateways;
-   * a missing node if none has responded.
+   * Returns the JSON of one gateway's {@code /settings} endpoint, but with the refusal counts of
+   * all gateways. Returns Jackson's {@code MissingNode} if no gateway has responded.
    */
   public JsonNode gatewaySettings() {
     return last(GatewaySettings.class).map(GatewaySettings::json).orElse(MISSING).deepCopy();
   }
 
   /**
-   * Returns the worker's tasks with {@code name}, {@code state} and {@code detail}, or a missing
-   * node.
+   * Returns the worker's tasks as a JSON array, each with {@code name}, {@code state} and {@code
+   * detail}. Returns Jackson's {@code MissingNode} if the worker has not reported them.
    */
   public JsonNode workerTasks() {
     return last(WorkerTasks.class).map(WorkerTasks::json).orElse(MISSING).deepCopy();

@@ -30,14 +30,16 @@ public final class StatusReader {
   /**
    * Creates a reader, without connecting to any server.
    *
-   * @param gateway the URL that receives webhooks; if empty, only the admin ports are checked
-   * @param admins the gateways' admin ports; each address of a host name is asked
+   * @param gateway the URL that receives webhooks; if empty, only {@code admins} are checked
+   * @param admins the URLs of the gateways' admin ports; if a host name resolves to several
+   *     addresses, each is probed
    * @param kafka if empty, the gateway reports Kafka's health and Flink reports the lag, so that
-   *     the console needs no credentials for Kafka
+   *     the console needs no credentials for Kafka. The checks of replication and durability are
+   *     then skipped.
    * @param flink the REST API of each JobManager
-   * @param clickHouse preferably the auditor's client, because the analyst's queries may wait in a
-   *     queue
-   * @param worker empty if none runs
+   * @param clickHouse preferably a client of {@code hookline_auditor}, because the queries of
+   *     {@code hookline_analyst} may wait in a queue
+   * @param worker the worker's URL; empty if the installation has no worker
    */
   public StatusReader(
       Optional<URI> gateway,

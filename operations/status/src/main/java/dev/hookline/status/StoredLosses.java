@@ -11,11 +11,13 @@ import java.util.List;
  * A loss is open until an operator repairs or accepts it.
  *
  * @param events the number of events whose loss is open
- * @param partitions the ids of their partitions of {@code normalized_events}, in ascending order
- * @param acceptedPartitions the ids of the partitions that lack events whose loss was accepted
- * @param tables the other tables that have an open loss, because a part was detached
- * @param lastIntactBackup the newest backup that was taken while no loss was open; empty if none is
- *     known
+ * @param partitions the ids of the {@code normalized_events} partitions with an open loss, in
+ *     ascending order
+ * @param acceptedPartitions the ids of the partitions with an accepted loss
+ * @param tables the tables other than {@code normalized_events} that have an open loss, because a
+ *     part was detached
+ * @param lastIntactBackup the name of the newest backup that was taken while no loss was open;
+ *     empty if none is known
  */
 public record StoredLosses(
     long events,

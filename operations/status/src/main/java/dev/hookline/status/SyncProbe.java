@@ -47,8 +47,8 @@ final class SyncProbe {
   }
 
   /**
-   * Returns a warning for each broker that is out of sync. The caller must already have read the
-   * end offsets through {@code log}.
+   * Returns a warning for each broker with out-of-sync replicas. Call {@link WebhookLog#lag} first,
+   * because {@code log} learns the state of the replicas only when it reads the end offsets.
    */
   static List<String> checkReplicas(WebhookLog log, String topic) {
     return log.brokersOutOfSync().stream()

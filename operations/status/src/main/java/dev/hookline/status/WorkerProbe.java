@@ -48,9 +48,10 @@ public final class WorkerProbe {
   }
 
   /**
-   * Reads the worker's health, its tasks and the outbox's backlog. If {@code status} already
-   * contains the outbox's health or a lag measured at Kafka, the worker's view does not override
-   * them.
+   * Reads the worker's health, its tasks and the outbox's backlog.
+   *
+   * @param status the results of earlier probes. What they found about the outbox's health and the
+   *     expiry of unread Kafka records takes precedence over the worker's report.
    */
   List<Observation> read(Status status) {
     Health health = Health.ofHttp(worker, "/readyz");

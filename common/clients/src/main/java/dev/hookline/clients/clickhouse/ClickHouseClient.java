@@ -115,7 +115,10 @@ public final class ClickHouseClient {
         url, user, password, database, timeout, commonSettings, /* hasServerTimeout= */ true);
   }
 
-  /** Returns a copy of this client that sends these query settings with every statement. */
+  /**
+   * Returns a copy of this client that sends the given query settings with every statement. They
+   * replace all settings from an earlier call of this method.
+   */
   public ClickHouseClient withSettings(Map<String, String> settings) {
     return new ClickHouseClient(
         url, user, password, database, timeout, Map.copyOf(settings), hasServerTimeout);
@@ -209,9 +212,9 @@ public final class ClickHouseClient {
   }
 
   /**
-   * Like {@link #forEach}, but sends the strings as an external table, which the query reads as
-   * {@code (SELECT strings FROM private)}. Use it for personal data, because the server logs query
-   * parameters but not the rows of an external table.
+   * Like {@link #forEach}, but passes {@code strings} to the query without the server logging them,
+   * so use it for personal data. They are sent as an external table, because query parameters are
+   * logged. The query reads them as an array with {@code (SELECT strings FROM private)}.
    */
   public <T> void forEachWithPrivate(
       Sql sql, List<String> strings, Class<T> type, Consumer<T> reader) {
@@ -227,8 +230,8 @@ public final class ClickHouseClient {
 
   /**
    * Runs a SELECT for an interactive user, with a timeout that the server enforces. Fails if the
-   * result exceeds {@link #MAX_ROWS} rows or 4 MiB. Further calls wait while this client is running
-   * four such queries.
+   * result exceeds {@link #MAX_ROWS} rows or 4 MiB. A client runs at most four such queries at
+   * once, and additional calls wait.
    *
    * @return an object with {@code meta} (the columns) and {@code data} (an object for each row)
    */

@@ -17,9 +17,9 @@ public final class Literals {
       DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss.SSS").withZone(ZoneOffset.UTC);
 
   /**
-   * An SQL expression that sets a nullable string to NULL and also erases its bytes. A plain NULL
-   * in a mutation or in {@code if} only sets the null flag, so {@code assumeNotNull} could still
-   * read the old string.
+   * An SQL expression for a NULL string that also erases the bytes of the value it replaces. A
+   * plain NULL in a mutation or in {@code if} only sets the null flag, so {@code assumeNotNull}
+   * could still read the old string.
    */
   public static final String NULL_TEXT = "nullIf(materialize(''), '')";
 

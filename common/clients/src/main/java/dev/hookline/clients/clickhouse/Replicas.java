@@ -42,8 +42,8 @@ public final class Replicas {
   }
 
   /**
-   * Creates an empty, non-replicated table with the structure of {@code table}, so that its
-   * partitions can later be attached to {@code table}.
+   * Creates the empty, non-replicated table {@code name} with the structure of {@code table}.
+   * Partitions that are built in the new table can later be attached to {@code table}.
    */
   public static void createLocalTable(ClickHouseClient writer, String name, String table) {
     String engine = engine(writer, table);

@@ -25,7 +25,7 @@ public record SqlFiles(Class<?> owner, String directory) {
   /**
    * Lists the SQL files in the directory and its subdirectories.
    *
-   * @return sorted paths relative to the directory, such as {@code ci/jobs.sql} for {@code panels}
+   * @return sorted paths relative to the directory, such as {@code ci/jobs.sql}
    * @throws IllegalStateException if there are none
    */
   public List<String> list() {

@@ -25,12 +25,12 @@ public final class WatchedMutation {
   private WatchedMutation() {}
 
   /**
-   * Runs a synchronous mutation of {@code table}.
+   * Runs a synchronous mutation of {@code table}, and gives up waiting if the server stays idle,
+   * which means that it neither merges nor mutates the table.
    *
-   * @param maxIdle how long to wait in total while this server is not merging or mutating the
-   *     table. Each second in which it is doing so adds a second, because another replica may need
-   *     longer for the same work.
-   * @throws HooklineException if that time is used up; the mutation is not cancelled
+   * @param maxIdle by how much the server's idle time may exceed its working time. The working time
+   *     is credited because another replica may need longer for the same work.
+   * @throws HooklineException if {@code maxIdle} is reached; the mutation is not cancelled
    */
   public static void run(ClickHouseClient writer, String table, Sql mutation, Duration maxIdle) {
     FutureTask<Void> statement = new FutureTask<>(() -> writer.execute(mutation), null);

@@ -25,7 +25,10 @@ public final class FlinkClient {
 
   private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(10);
 
-  /** Keeps a URL within Flink's limit of 4,096 characters, if a metric id has at most 120. */
+  /**
+   * Keeps a request's URL within Flink's limit of 4,096 characters, assuming that a metric id has
+   * at most 120 characters.
+   */
   private static final int MAX_METRICS_PER_REQUEST = 25;
 
   private static final Pattern SINK = Pattern.compile(": (Writer|Committer)");
@@ -164,8 +167,8 @@ public final class FlinkClient {
   }
 
   /**
-   * Returns the cause of the job's state, as a suffix for a message: the request that stopped the
-   * job, or else its latest failure. Empty if neither is known.
+   * Returns why the job is not running, as a suffix for a message: that it was stopped on request,
+   * or else its latest failure. Empty if neither is known.
    */
   private String whyNotRunning(Job job) {
     return switch (job.state()) {
@@ -308,7 +311,7 @@ public final class FlinkClient {
         });
   }
 
-  /** Reads the named metrics of one vertex, whose ids are {@code subtask.group.name}. */
+  /** Reads the named metrics of one vertex. Flink's metric ids are {@code subtask.group.name}. */
   private List<SubtaskMetric> metrics(String vertex, Set<String> names) throws IOException {
     String path = vertex + "/metrics";
     List<String> ids =

@@ -16,7 +16,10 @@ import java.util.function.Supplier;
  */
 public record FlinkResult<T>(Optional<T> value, String reason) {
 
-  /** Equals our {@code web.refresh-interval}, for which Flink's REST API caches a response. */
+  /**
+   * Flink's REST API caches a response for this long (Hookline's {@code web.refresh-interval}), so
+   * polling faster would gain nothing.
+   */
   private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
   public static <T> FlinkResult<T> of(T value) {

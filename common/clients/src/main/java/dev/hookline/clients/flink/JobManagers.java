@@ -35,8 +35,8 @@ final class JobManagers {
   private static final ObjectMapper JSON = new ObjectMapper();
 
   /**
-   * The JobManager of each cluster that responded last. It is static, because most clients live for
-   * only a few requests.
+   * For each cluster, the JobManager that responded most recently. The map is static, because most
+   * clients live for only a few requests.
    */
   private static final Map<Urls, URI> LAST_RESPONDER = new ConcurrentHashMap<>();
 

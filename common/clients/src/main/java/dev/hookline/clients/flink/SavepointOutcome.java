@@ -18,7 +18,10 @@ public record SavepointOutcome(State state, String text) {
     STOPPED,
     /** The savepoint failed, and the job continues. */
     FAILED,
-    /** No result within the timeout: the savepoint may exist, and the job may have stopped. */
+    /**
+     * The savepoint may exist, and the job may have stopped. The request failed or timed out, or
+     * Flink reported an error while stopping the job after the savepoint.
+     */
     UNKNOWN
   }
 

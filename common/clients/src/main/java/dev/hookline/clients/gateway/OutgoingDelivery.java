@@ -13,11 +13,9 @@ import java.util.Map;
 /**
  * One webhook as a provider would send it.
  *
- * @param provider signs the request
+ * @param provider determines the request's path, headers and signature
  * @param org the organisation in the URL
- * @param eventType the provider's event type
- * @param deliveryId the provider's id of the delivery
- * @param hookId the provider's id of the hook, where it gives one
+ * @param hookId the id of the webhook's configuration at the provider, such as GitHub's hook id
  * @param body the bytes to send and to sign
  */
 public record OutgoingDelivery(

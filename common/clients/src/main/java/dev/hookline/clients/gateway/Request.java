@@ -7,8 +7,8 @@ import java.util.Map;
  * An HTTP request to a gateway.
  *
  * @param body must not be modified
- * @param times how often {@code body} is repeated in the request, which allows sending an oversized
- *     request without holding it in memory
+ * @param times how many copies of {@code body} are sent in a row, normally 1. More copies make an
+ *     oversized request without holding it in memory.
  */
 public record Request(String path, Map<String, String> headers, byte[] body, int times) {
 

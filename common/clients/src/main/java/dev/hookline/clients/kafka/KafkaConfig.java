@@ -18,7 +18,8 @@ import org.apache.kafka.clients.CommonClientConfigs;
  * @param maxRecordSize the topics' {@code max.message.bytes}
  * @param prefix prepended to the names of the topics and of the job's consumer group
  * @param clientProperties authentication and TLS
- * @param jobGroupId the job's {@code kafka.groupId}, under which it commits its offsets
+ * @param jobGroupId the consumer group under which the job commits its offsets, without the prefix;
+ *     must match the job's {@code kafka.groupId}
  */
 public record KafkaConfig(
     @Setting(example = "kafka-1:9092,kafka-2:9092") String bootstrapServers,

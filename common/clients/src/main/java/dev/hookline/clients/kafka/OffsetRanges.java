@@ -10,13 +10,16 @@ import java.util.stream.Collectors;
 /**
  * A range of offsets for each partition of a topic, such as the records that an audit compares.
  *
- * @param topicId Kafka's id of the topic; empty if it is unknown, in which case rows with any topic
- *     id match
+ * @param topicId Kafka's id of the topic; empty if it is unknown, in which case the SQL conditions
+ *     do not filter by topic id
  * @param ranges the ranges by partition, in ascending order
  */
 public record OffsetRanges(String topicId, Map<Integer, Range> ranges) {
 
-  /** {@link #isTopic} as an SQL condition on {@code topic_id}. It needs {@link #parameters}. */
+  /**
+   * An SQL condition that selects the rows from this topic, by the same rule as {@link #isTopic}.
+   * The query must bind {@link #parameters}.
+   */
   public static final String IS_TOPIC_SQL =
       "({topic_id:String} = '' OR topic_id IN ('', {topic_id:String}))";
 
@@ -24,7 +27,7 @@ public record OffsetRanges(String topicId, Map<Integer, Range> ranges) {
    * Offsets of one partition.
    *
    * @param from the first offset
-   * @param to the offset after the last; equal to {@code from} if there is none
+   * @param to the end offset, exclusive; equal to {@code from} for an empty range
    */
   public record Range(long from, long to) {
     /**
@@ -58,7 +61,9 @@ public record OffsetRanges(String topicId, Map<Integer, Range> ranges) {
     return topicId.isEmpty() || id.isEmpty() || id.equals(topicId);
   }
 
-  /** Returns whether the offset is in the range of its partition. */
+  /**
+   * Returns whether the offset is in its partition's range; false if the partition has no range.
+   */
   public boolean contains(int partition, long offset) {
     Range range = ranges.get(partition);
     return range != null && range.contains(offset);

@@ -29,11 +29,10 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
  * Reads a topic's end offsets through a quorum of replicas, so that they cannot be stale.
  *
  * <p>A leader that is cut off from the other brokers does not learn that it was replaced, and keeps
- * answering clients with its old end offsets. However, every acknowledged record is on at least
- * {@code min.insync.replicas} replicas, which know the leader that wrote it. So among any {@code
- * replicas - min.insync.replicas + 1} replicas, at least one knows a leader that has the record.
- * This class asks each replica for the leaders, asks those leaders for their end offsets, and takes
- * the highest.
+ * reporting its old end offsets. This class therefore asks several replicas which broker is the
+ * leader, asks each of those leaders for its end offset, and takes the highest. It waits for {@code
+ * replicas - min.insync.replicas + 1} answers, such as 2 of 3, because at least one of those
+ * replicas has the newest acknowledged record, and so names a leader that has it too.
  */
 final class ReplicaQuorum {
 
@@ -42,7 +41,8 @@ final class ReplicaQuorum {
    *
    * @param ends the end offset of each partition, which is above every record that was acknowledged
    *     before the read
-   * @param partitions the metadata of each broker that has answered
+   * @param partitions the topic's partitions as each answering broker sees them, so a partition
+   *     appears once per broker
    */
   record Answer(Map<Integer, Long> ends, List<PartitionInfo> partitions) {
 
@@ -141,7 +141,7 @@ final class ReplicaQuorum {
   }
 
   /**
-   * Reads the end offsets from the leaders that the given broker knows.
+   * Asks the given broker for the partitions' leaders, and reads the end offsets from them.
    *
    * <p>It uses a new consumer with that broker as the only bootstrap server. The consumer gets its
    * first metadata from there, and never accepts an older leader epoch afterwards, so the end

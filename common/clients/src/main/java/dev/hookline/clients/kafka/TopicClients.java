@@ -89,9 +89,10 @@ final class TopicClients implements AutoCloseable {
   }
 
   /**
-   * Recreates the Kafka clients without the offline brokers, if the set of offline brokers has
-   * changed. A broker that the cluster considers offline may still answer clients. An existing
-   * client would keep using it as its group coordinator, and read stale committed offsets.
+   * Recreates the Kafka clients with only the online brokers as bootstrap servers, if the set of
+   * offline brokers has changed. A broker that the cluster considers offline may still answer
+   * clients, so an existing client could keep using that broker as its group coordinator, and read
+   * stale committed offsets.
    *
    * @param metadata the combined metadata of several brokers; a broker is avoided if any of them
    *     reports it as offline

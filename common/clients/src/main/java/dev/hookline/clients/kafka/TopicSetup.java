@@ -68,8 +68,9 @@ public final class TopicSetup {
   /**
    * Creates the missing topics, and corrects the settings of the existing ones.
    *
-   * @param sync whether a topic with one replica syncs each record before it is acknowledged
-   * @return what was done, one line each; empty if nothing changed
+   * @param sync whether the broker must fsync each record before acknowledging it; applies only to
+   *     a topic with one replica
+   * @return one line for each change or warning
    * @throws HooklineException when Kafka does not respond or rejects a request
    */
   public static List<String> apply(KafkaConfig kafka, boolean sync) {
@@ -181,10 +182,9 @@ public final class TopicSetup {
    * Returns the settings of a new topic. {@link #corrections} checks an existing topic against
    * them.
    *
-   * <p>With three replicas two must acknowledge a record. With two replicas, one acknowledgement is
-   * enough: if both had to, the gateway would return 503 to everything whenever either broker
-   * restarts. With one replica and {@code sync} set, the broker syncs each record to its disk
-   * before it acknowledges it.
+   * <p>With three replicas, {@code min.insync.replicas} is 2. With two replicas it is 1, because
+   * otherwise Kafka would reject all writes whenever either broker restarts. With one replica and
+   * {@code sync} set, the broker syncs each record to its disk before it acknowledges it.
    */
   static Map<String, String> settings(int replicas, int maxRecordBytes, boolean sync) {
     Map<String, String> settings =
@@ -207,8 +207,8 @@ public final class TopicSetup {
    * requirement, such as a longer retention, is kept.
    *
    * @param actual the topic's settings, with the broker's defaults
-   * @param bounds the result of {@link #settings}
-   * @return the required value of each such setting, by name
+   * @param bounds the required settings, from {@link #settings}
+   * @return the new value of each setting that must be changed, by name
    */
   static Map<String, String> corrections(Map<String, String> actual, Map<String, String> bounds) {
     Map<String, String> corrections = new TreeMap<>();

@@ -45,7 +45,7 @@ public final class WebhookLog implements AutoCloseable {
 
   private static final Duration POLL_TIMEOUT = Duration.ofMillis(500);
 
-  /** The minimum lag at which {@link #expiryOf} returns a time. */
+  /** Once the job is this far behind, {@link #expiryOf} reports when unread records expire. */
   private static final Duration EXPIRY_WARNING_AGE = Duration.ofDays(1);
 
   private final String servers;
@@ -71,9 +71,9 @@ public final class WebhookLog implements AutoCloseable {
   }
 
   /**
-   * How far the job is behind, by the offsets of its newest checkpoint.
+   * How far the job is behind the end of the topic, as of its last checkpoint.
    *
-   * @param records how many records no checkpoint covers
+   * @param records the number of records that the job has not committed yet
    * @param age the age of the oldest such record; zero when there is none
    */
   public record Lag(long records, Duration age) {}
@@ -97,8 +97,8 @@ public final class WebhookLog implements AutoCloseable {
   }
 
   /**
-   * Returns the ids of the brokers whose replicas were out of sync when {@link #now}, {@link #lag}
-   * or a similar method last read the end offsets. Empty before the first such read.
+   * Returns the ids of the brokers that had an out-of-sync replica during the last call to {@link
+   * #now}, {@link #since}, {@link #lag} or {@link #rewindJob}. Empty before the first such call.
    */
   public List<Integer> brokersOutOfSync() {
     return brokersOutOfSync;
@@ -161,7 +161,10 @@ public final class WebhookLog implements AutoCloseable {
     return times;
   }
 
-  /** Returns whether each partition has several replicas, or the broker syncs each record. */
+  /**
+   * Returns whether acknowledged records survive a broker's power cut, because either each
+   * partition has several replicas, or the broker fsyncs each record.
+   */
   public boolean survivesPowerCut() {
     if (partitionInfos().stream().allMatch(partition -> partition.replicas().length > 1)) {
       return true;
@@ -171,8 +174,8 @@ public final class WebhookLog implements AutoCloseable {
   }
 
   /**
-   * Returns the time at which retention may delete the oldest unread record. Empty if the lag is
-   * less than a day, or if retention is unlimited.
+   * Returns when retention may delete the oldest record that the job has not committed yet. Empty
+   * if the lag is less than a day, or if retention is unlimited.
    */
   public Optional<Instant> expiryOf(Lag lag) {
     if (lag.age().compareTo(EXPIRY_WARNING_AGE) < 0) {

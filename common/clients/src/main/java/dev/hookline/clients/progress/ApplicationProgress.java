@@ -23,7 +23,7 @@ public interface ApplicationProgress {
   String ALL_ORGANISATIONS = "";
 
   /**
-   * Returns the implementation on the class path, or else one that has only the default methods.
+   * Returns the implementation that {@link ServiceLoader} finds, or a no-op one if there is none.
    */
   static ApplicationProgress load() {
     return ServiceLoader.load(ApplicationProgress.class)
@@ -46,7 +46,7 @@ public interface ApplicationProgress {
    * before the query, and run the returned check after it. Either step throws an {@link
    * UpdateInProgressException} if the query has to be repeated.
    *
-   * @param tables includes the names of all tables that the query reads
+   * @param tables the names of all tables that the query reads; extra names are allowed
    */
   default Runnable beginQuery(ClickHouseClient clickHouse, String org, Set<String> tables) {
     return () -> {};
@@ -64,14 +64,15 @@ public interface ApplicationProgress {
     }
 
     /**
-     * Describes the work that remains on the rows written up to {@code writtenAt}, as a phrase to
-     * follow "waiting for". Empty if those rows are processed.
+     * Describes what the application still has to do for the rows that the job wrote up to {@code
+     * writtenAt}. Empty if it has processed them all. The text completes "waiting for ...", as in
+     * "the worker to update the facts of acme".
      */
     default Optional<String> pendingWork(String org, Instant writtenAt) {
       return Optional.empty();
     }
 
-    /** Describes the work that has failed, if any, as a phrase to follow "waiting for". */
+    /** Describes the work that has failed, if any. The text completes "waiting for ...". */
     default Optional<String> failedWork(String org) {
       return Optional.empty();
     }
@@ -101,7 +102,7 @@ public interface ApplicationProgress {
     }
 
     /**
-     * Returns the application's figures for the status report by name, such as {@code
+     * Returns the application's figures for the status report. The keys are names such as {@code
      * failed_scopes}.
      */
     default Map<String, Double> figures() {

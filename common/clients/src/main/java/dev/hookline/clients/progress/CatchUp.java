@@ -66,8 +66,8 @@ public final class CatchUp {
   }
 
   /**
-   * Returns the time since {@link #poll} saw the first checkpoint complete after the job had
-   * committed the offsets. Call it only once the job has caught up.
+   * Returns the time since {@link #poll} noticed the first of the two checkpoints that it waits
+   * for. Call it only once the job has caught up.
    */
   public Duration sinceFirstCheckpoint() {
     return Duration.ofNanos(sleeper.nanoTime() - firstCheckpointNanos);

@@ -15,7 +15,10 @@ final class CheckpointTally {
   private CheckpointCount highest = new CheckpointCount(Long.MIN_VALUE, 0);
   private long total;
 
-  /** Records a reading, and returns the number of checkpoints since the first reading. */
+  /**
+   * Records a reading, and returns the number of checkpoints since the first reading. Checkpoints
+   * that complete around a change of leader may be missed.
+   */
   synchronized long add(CheckpointCount count) {
     if (count.submittedAt() != highest.submittedAt()) {
       highest = count;

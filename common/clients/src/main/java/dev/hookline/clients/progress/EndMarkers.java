@@ -7,9 +7,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Remembers a topic's end offsets at earlier times, so that a consumer's offsets can be converted
- * to the time up to which it has read. Record timestamps are not used for that, because they come
- * from the gateways' clocks. Not thread-safe.
+ * Determines the time up to which a consumer has read a topic. It keeps markers, each a time with
+ * the topic's end offsets at that time, and compares the consumer's offsets with them. Record
+ * timestamps are not used, because they come from the gateways' clocks. Not thread-safe.
  *
  * @param <T> a time on the caller's clock
  */
@@ -23,10 +23,10 @@ public final class EndMarkers<T> {
   private final Deque<Marker<T>> markers = new ArrayDeque<>();
 
   /**
-   * Adds a marker, which is a time with the topic's end offsets at that time. If there are 256
-   * markers already, the new one replaces the newest.
+   * Adds a marker, or replaces the newest one if there are 256 already. Markers from before the
+   * topic was recreated or truncated are dropped.
    *
-   * @param time a time such that {@code log} contains every event that was accepted earlier
+   * @param log the topic's offsets, which must include every event accepted before {@code time}
    */
   public void add(T time, OffsetRanges log) {
     markers.removeIf(old -> !isContinuedBy(old.log(), log));
@@ -45,8 +45,8 @@ public final class EndMarkers<T> {
   }
 
   /**
-   * Returns the latest recorded time whose end offsets a consumer at these offsets has reached, and
-   * removes the markers up to that time. Empty if the consumer has reached no marker.
+   * Removes the markers that a consumer has reached, given its next offset in each partition.
+   * Returns the time of the newest removed marker; empty if none was removed.
    */
   public Optional<T> removeReachedBy(Map<Integer, Long> offsets) {
     Optional<T> newest = Optional.empty();
@@ -56,7 +56,7 @@ public final class EndMarkers<T> {
     return newest;
   }
 
-  /** Returns the oldest recorded offsets that the consumer has not reached yet. */
+  /** Returns the offsets of the oldest remaining marker. */
   public Optional<OffsetRanges> oldest() {
     return Optional.ofNullable(markers.peekFirst()).map(Marker::log);
   }

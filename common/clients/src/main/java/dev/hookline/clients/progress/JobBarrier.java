@@ -10,9 +10,10 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Waits until the Flink job has written all records that are in Kafka at the time of the call. The
- * job writes the objects of an event, such as a pull request, before the event's own row. After the
- * wait, the event's row exists for every object that was stored before the call.
+ * Waits until the Flink job has written all records that are in Kafka at the time of the call.
+ *
+ * <p>The job writes an event's objects, such as a pull request, before the event's own row. So a
+ * caller that has read an object can use this barrier to be sure that the event's row exists too.
  */
 @FunctionalInterface
 public interface JobBarrier {

@@ -59,8 +59,8 @@ record NotifiedAlert(Fields fields) {
   }
 
   /**
-   * Returns when the alert fired or was resolved. The result is never before the start, so the
-   * resolved state always replaces the firing state.
+   * Returns when the alert was resolved, or when it started if it is still firing. The result is
+   * never before the start, so the resolved state always replaces the firing state.
    */
   Instant changedAt() {
     Instant start = startedAt();

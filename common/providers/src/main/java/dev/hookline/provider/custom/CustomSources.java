@@ -19,9 +19,9 @@ public final class CustomSources {
   public static final String PREFIX = "custom-";
 
   /**
-   * A marker that is stored as the delivery id of an event in a batch whose configured id field is
-   * missing or invalid. Such an event is identified by a hash instead. All other events of a custom
-   * source have an empty delivery id.
+   * The delivery id that marks an event without a usable id. The gateway accepts such an event only
+   * as part of a batch, and identifies it by a hash. All other events of a custom source have an
+   * empty delivery id.
    */
   public static final String MISSING_ID = "missing-id";
 
@@ -32,7 +32,7 @@ public final class CustomSources {
 
   private CustomSources() {}
 
-  /** Returns whether this is the name of a custom source. */
+  /** Returns whether the source's name starts with {@link #PREFIX}. */
   public static boolean isCustom(String source) {
     return source.startsWith(PREFIX);
   }

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.stream.Collectors;
 
-/** Reads an event's id, which may have several parts. */
+/** Reads an event's id from one or more body fields or headers. */
 record IdSelector(List<Selector> parts) {
 
   /**
@@ -26,16 +26,17 @@ record IdSelector(List<Selector> parts) {
   }
 
   /**
-   * Returns whether the request contains every part of the id after the first. These parts are
-   * optional.
+   * Returns whether the request contains all optional parts of the id. Every part except the first
+   * is optional.
    */
   boolean isComplete(RequestHeaders headers, Fields fields) {
     return parts.stream().skip(1).allMatch(part -> part.read(headers, () -> fields).isPresent());
   }
 
   /**
-   * Computes the id of a stored event again. Request headers are not stored, so if the first part
-   * is a header, its value is taken from {@code oldId}.
+   * Recomputes the id of a stored event after the source's description has been corrected. Request
+   * headers are not stored, so if the id's first part is a header, its value is taken from {@code
+   * oldId}.
    */
   Optional<String> readAgain(String oldId, Fields fields) {
     RequestHeaders none = name -> Optional.empty();

@@ -16,9 +16,9 @@ import java.util.regex.Pattern;
  * does this before it computes the content hash, so a removed value cannot be guessed from the
  * hash.
  *
- * <p>If the paths are changed between a delivery and its retry, the two bodies differ. The job
- * would reject that as a conflict if both came from the same webhook, so each list of paths poses
- * as a separate webhook with its own {@link #hookId}.
+ * <p>If the paths change between a delivery and its retry, the two bodies differ, which the job
+ * would reject as a conflict. Each list of paths therefore has its own {@link #hookId}, because
+ * different bodies are a conflict only if their hook ids are equal.
  */
 public final class Redaction {
 
@@ -64,8 +64,8 @@ public final class Redaction {
    * Validates one path of a {@code redact} list. {@code key} names the setting in the error
    * message.
    *
-   * @param stored the selectors of the id, the type and the time, whose values are stored
-   * @throws SettingException if the path is malformed, or covers one of these values
+   * @param stored the selectors of the event's id, type and time, which must not be redacted
+   * @throws SettingException if the path is malformed, or would remove the id, type or time
    */
   static void validate(String key, String path, List<Selector> stored) {
     if (!PATH.matcher(path).matches()) {

@@ -13,10 +13,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Locates a value in a request, either at a dotted path in the body or in a header, written as
- * {@code header:Name}. A prefix may follow the header's name, as in {@code header:Stripe-Signature
- * t=}, and the value then ends at the next space, comma or semicolon. With alternatives such as
- * {@code header:Old|New} or {@code old|new}, the first header or field that is present is used.
+ * Locates a value in a request: either a body field, such as {@code data.id}, or a header, written
+ * as {@code header:Name}.
+ *
+ * <p>A prefix selects a part of a header: {@code header:Stripe-Signature t=} reads from after
+ * {@code t=} to the next space, comma or semicolon. With alternatives such as {@code
+ * header:Old|New} or {@code old|new}, the first header or field that is present is used.
  */
 final class Selector {
 
@@ -92,9 +94,10 @@ final class Selector {
   }
 
   /**
-   * Reads the value. A field that is neither a string nor a number gives an empty string.
+   * Reads the selected header or field. A field that is neither a string nor a number gives an
+   * empty string.
    *
-   * @param body is called only for a path
+   * @param body supplies the parsed body; not called if this selector is a header
    * @return empty if the value is absent or null
    */
   Optional<String> read(RequestHeaders headers, Supplier<Fields> body) {

@@ -28,7 +28,8 @@ final class SignatureScheme {
   private final String afterBody;
 
   /**
-   * The values that a signature covers. The id and the timestamp are empty if they are not signed.
+   * The values from which the signed text is built. The id and the timestamp may be empty if the
+   * source does not sign them.
    */
   record Message(String id, String timestamp, byte[] body) {}
 
@@ -55,7 +56,10 @@ final class SignatureScheme {
         : Optional.empty();
   }
 
-  /** Returns whether any signature was made with the secret. A comparison takes constant time. */
+  /**
+   * Returns whether one of the signatures in the headers matches the message and the secret.
+   * Signatures are compared in constant time.
+   */
   boolean matches(RequestHeaders headers, Message message, Secret secret) {
     byte[] expected = hmac(message, secret);
     boolean matched = false;
@@ -66,8 +70,8 @@ final class SignatureScheme {
   }
 
   /**
-   * Adds the signature to the headers of an outgoing request. The signature is in base64 if the key
-   * is, and otherwise in hex.
+   * Adds the signature to the headers of an outgoing request. It is written in base64 if the source
+   * has {@code key: base64}, and otherwise in hex.
    */
   void sign(Map<String, String> headers, Message message, Secret secret) {
     byte[] hmac = hmac(message, secret);

@@ -10,10 +10,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Checks that the text that a signature covers can be split into id, timestamp and body in only one
- * way. Otherwise an attacker could move characters between these parts without invalidating the
- * signature, and so turn text that a user wrote inside a payload into a forged event. See
- * docs/connect/custom-sources.md#ambiguous-signed-texts.
+ * Checks that a request's signed text, such as {@code {id}.{timestamp}.{body}}, can be split into
+ * its parts in only one way. Otherwise an attacker could move characters between the parts without
+ * invalidating the signature, and so turn text that a user wrote inside a payload into a forged
+ * event. See docs/connect/custom-sources.md#ambiguous-signed-texts.
  */
 final class SignedText {
 
@@ -24,8 +24,8 @@ final class SignedText {
   private static final Pattern OBJECT_START = Pattern.compile("\\{(?!\\w)");
 
   /**
-   * Matches the characters after which a value starts in a form, in JSON or in XML. An id that
-   * contains one could be the start of a body.
+   * Matches a character that precedes a value in a form, in JSON or in XML. If a signed id contains
+   * one, an attacker may have moved the start of the body into the id.
    */
   private static final Pattern VALUE_START = Pattern.compile("[=\"<]");
 
@@ -104,8 +104,9 @@ final class SignedText {
   }
 
   /**
-   * Joins the id and the timestamp as in the signed text, splits them again, and returns whether
-   * that gives the same id. If not, digits may have been moved from one to the other.
+   * Returns false if an attacker may have moved digits between the id and the timestamp. To detect
+   * that, it joins the two as in the signed text, splits them again, and checks that the id is
+   * unchanged.
    */
   boolean isPreferredSplit(String id, String timestamp) {
     Matcher split = preferredSplit.matcher(template.replace(TIMESTAMP, timestamp).replace(ID, id));

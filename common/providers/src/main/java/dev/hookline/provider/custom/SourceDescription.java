@@ -20,14 +20,15 @@ import java.util.regex.Pattern;
  *     {@link CustomSources#resolve}.
  * @param signed the signed text, with the placeholders {@code {body}}, {@code {timestamp}} and
  *     {@code {id}}
- * @param timestamp when the request was signed; empty if a request may have any age
- * @param milliseconds whether the timestamp has 13 digits; needed if it is adjacent to the id in
- *     {@code signed}
- * @param each the path of a batch's elements; {@code .} means the whole body
+ * @param timestamp where the request carries the time of signing; if it is empty, the request's age
+ *     is not checked
+ * @param milliseconds whether the timestamp is in epoch milliseconds; needed to tell its digits
+ *     from the id's if the two are adjacent in {@code signed}
+ * @param each the path of the array that holds a batch's events; {@code .} means the whole body
  * @param id the parts of the event's id; if it is empty, the id is the hash of type and body
  * @param type the parts of the event's type, which are joined with dots; if it is empty, each event
  *     has the type {@code event}
- * @param time when the event happened; must be equal in every retry
+ * @param time where the request carries the event time, which must be the same in every retry
  * @param timeUnit the unit of a numeric time; if it is empty, the size of the number decides
  * @param timeZone the zone of a time without an offset; if it is empty, such a time is unreadable
  * @param retriesDiffer whether a different body under a known id is a duplicate rather than a
@@ -246,7 +247,6 @@ public record SourceDescription(
     return signature.filter(TOKEN::equals).isPresent();
   }
 
-  /** Returns a copy with another {@code redact} list. */
   SourceDescription withRedact(List<String> paths) {
     return new SourceDescription(
         signature,

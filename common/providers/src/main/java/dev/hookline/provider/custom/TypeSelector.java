@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.StringJoiner;
 
-/** Reads an event's type, which may have several parts. */
+/** Reads an event's type from one or more body fields or headers. */
 record TypeSelector(List<Selector> parts) {
 
   /**
@@ -44,8 +44,8 @@ record TypeSelector(List<Selector> parts) {
   }
 
   /**
-   * Returns the first part of the event type that is read from a header, or empty if all are read
-   * from the body.
+   * Returns the selector of the first header that contributes to the event type, or empty if no
+   * header does.
    */
   Optional<Selector> header() {
     return parts.stream().filter(Selector::isHeader).findFirst();

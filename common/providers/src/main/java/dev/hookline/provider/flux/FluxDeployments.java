@@ -42,12 +42,15 @@ final class FluxDeployments {
    */
   private static final Pattern API_GROUP = Pattern.compile("\"[a-z]+\\.toolkit\\.fluxcd\\.io/");
 
-  /** Matches the end of {@code main@sha1:HASH}, of the older {@code main/HASH}, or a bare hash. */
+  /**
+   * Captures the hash in a Flux revision: {@code main@sha1:HASH}, the older {@code main/HASH}, or a
+   * bare hash.
+   */
   private static final Pattern HASH = Pattern.compile("(?:^|[:/])([0-9a-f]{7,64})$");
 
   private FluxDeployments() {}
 
-  /** Returns why an event cannot be read; empty if it can. */
+  /** Returns an error message if a required field is missing or invalid, and otherwise empty. */
   static Optional<String> validate(String reason, Fields fields) {
     for (String path : List.of("involvedObject.kind", "involvedObject.name")) {
       if (fields.string(path).isEmpty()) {

@@ -45,8 +45,8 @@ final class GitObjects {
               tag -> !tag.string("sha").isEmpty() && tag.time("at").isPresent());
 
   /**
-   * Matches a bot's name, or the local part of its email address, because git does not mark bots. A
-   * name such as Abbot does not match.
+   * Recognises a bot by its author name or the local part of its email address, because git does
+   * not mark bots. For example, {@code release-bot} matches, but {@code Abbot} does not.
    */
   private static final Pattern BOT =
       Pattern.compile("(?i)\\[bot]|[-_ ]bot$|^(bot|dependabot|renovate(bot)?|github[- ]actions?)$");

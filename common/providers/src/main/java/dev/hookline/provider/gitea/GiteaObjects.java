@@ -91,10 +91,9 @@ final class GiteaObjects {
   }
 
   /**
-   * Corrects the publication time of a release. If the tag was pushed before the release was
-   * created, Gitea's {@code published_at} is a date from git, which can be days too early. If it is
-   * more than a minute before the {@code published} event was received, the time of receipt is used
-   * instead.
+   * Replaces a release's publication time with the time of receipt if the {@code published} event
+   * arrived more than a minute later. This is needed because Gitea takes {@code published_at} from
+   * git if the tag already existed, so it can be days too early. Pre-releases are left unchanged.
    */
   private static Release correctPublication(ParsedEvent event, Release release) {
     if (!event.action().equals("published") || release.isPrerelease()) {

@@ -30,8 +30,8 @@ public final class GiteaProvider extends HubSignatureProvider {
   public static final String NAME = "gitea";
 
   /**
-   * The header with the event type. Gitea also sends GitHub's headers, so this header is what
-   * distinguishes it from GitHub.
+   * The header with the event type. Its presence distinguishes a Gitea request from a GitHub one,
+   * since Gitea sends GitHub's headers too.
    */
   public static final String EVENT = "X-Gitea-Event";
 

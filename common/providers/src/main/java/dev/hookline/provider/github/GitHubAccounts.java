@@ -12,9 +12,7 @@ final class GitHubAccounts {
 
   static final String BOT_SUFFIX = "[bot]";
 
-  /**
-   * The account that GitHub shows in place of a deleted user; no other account can have the name.
-   */
+  /** The reserved login that GitHub shows in place of a deleted user. */
   private static final String GHOST_LOGIN = "ghost";
 
   private GitHubAccounts() {}

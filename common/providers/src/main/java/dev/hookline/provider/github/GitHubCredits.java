@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Computes the metric counts of GitHub events, as defined in
+ * Computes what GitHub events add to the hourly activity counts, as defined in
  * docs/reference/events.md#hourly-activity-per-person.
  */
 final class GitHubCredits {

@@ -8,13 +8,16 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 
 /**
- * Lists the payload field that holds the event time, for each GitHub event type. Types that add to
- * the hourly counts have no fallback field, which could move a count to another hour. Types that
- * are not listed get the time of receipt.
+ * Lists the payload fields that hold the event time, for each GitHub event type. An event without
+ * such a field gets the time of receipt. Events that add to the hourly activity counts have only
+ * one field, because a fallback to a second one could move a count to another hour.
  */
 public final class GitHubEventTimes {
 
-  /** The {@code when} value for a {@code pull_request} event that closes by merging. */
+  /**
+   * The name that {@link #TABLE} uses instead of the {@code closed} action if the pull request was
+   * merged.
+   */
   static final String CLOSED_MERGED = "closed, merged";
 
   /**

@@ -40,9 +40,8 @@ public final class GitHubKeys {
   }
 
   /**
-   * Returns the payload paths that {@link #read} needs for an event type. It leaves out the paths
-   * that are read anyway: those that {@link PushReader} needs for a push, and the attempt number of
-   * a workflow run, which {@link GitHubEntities} needs.
+   * Returns the payload paths that {@link #read} needs for an event type, except those that {@link
+   * PushReader} and {@link GitHubEntities} already select.
    */
   static List<String> paths(String eventType) {
     List<String> paths = new ArrayList<>(IDS.getOrDefault(eventType, List.of()));

@@ -43,12 +43,18 @@ public final class GitHubPayloads {
     return FIELDS_BY_TYPE.getOrDefault(eventType, COMMON_FIELDS);
   }
 
-  /** Implements {@link GitHubProvider#mainObject}. */
+  /**
+   * Returns the path of the payload's main JSON object, such as {@code issue}; see {@link
+   * GitHubProvider#mainObject}.
+   */
   public static Optional<String> mainObject(String eventType) {
     return Optional.ofNullable(MAIN_OBJECTS.get(eventType));
   }
 
-  /** Implements {@link GitHubProvider#extract}. */
+  /**
+   * Reads an event's action, repository, sender, entity and time, and what it adds to the hourly
+   * activity counts.
+   */
   public static ExtractedEvent extract(String eventType, Fields fields) {
     String action = fields.string(ACTION);
     Actor sender = GitHubAccounts.read(fields, SENDER);

@@ -24,10 +24,10 @@ public final class GitHubPushes {
   }
 
   /**
-   * Returns the objects of a push.
+   * Returns the push, and its commits or its tag.
    *
-   * @param commitCount the number of pushed commits if the payload's list may be truncated;
-   *     otherwise 0
+   * @param commitCount the total number of pushed commits, for senders such as Gitea that may list
+   *     only some of them; otherwise 0
    */
   public static List<ModelObject> read(ParsedEvent event, long commitCount) {
     Fields fields = event.fields();

@@ -22,8 +22,9 @@ final class GitHubReleases {
     """);
 
   /**
-   * The minimum time after publication at which a {@code released} action counts as the promotion
-   * of a pre-release. GitHub also sends that action within seconds of an ordinary publication.
+   * A {@code released} action counts as the promotion of a pre-release only if it comes more than
+   * this long after publication, because GitHub also sends it within seconds of an ordinary
+   * publication.
    */
   private static final Duration MIN_PROMOTION_DELAY = Duration.ofMinutes(1);
 

@@ -1,6 +1,6 @@
 /**
- * GitHub, cloud and Enterprise Server. Fields and their meaning are from GitHub's "Webhook events
- * and payloads" and from its published example bodies.
+ * The provider for github.com and GitHub Enterprise Server. It is based on GitHub's "Webhook events
+ * and payloads" documentation and its published example payloads.
  */
 @NullMarked
 package dev.hookline.provider.github;

@@ -35,8 +35,8 @@ final class GitLabDeployments {
       List.of("in_progress", "cancelled", "failure", "success");
 
   /**
-   * Matches the environment names for which GitLab guesses the production tier. If such an
-   * environment has the tier {@code other}, the job must have set that tier explicitly.
+   * Matches the environment names to which GitLab assigns the production tier by default. If such
+   * an environment has the tier {@code other}, someone must have set that tier explicitly.
    */
   private static final Pattern GUESSED_AS_PRODUCTION = Pattern.compile("(?i)pro?d|live");
 

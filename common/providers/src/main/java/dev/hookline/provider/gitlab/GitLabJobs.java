@@ -48,7 +48,10 @@ final class GitLabJobs {
     return List.of(job(event, fields, PREFIX, runId, event.time().payloadTime()));
   }
 
-  /** Returns the jobs that a pipeline's event lists, each id once. */
+  /**
+   * Returns the jobs listed in a pipeline event, without duplicates. {@code createdAt} is used for
+   * a job that has no creation time.
+   */
   static List<WorkflowJob> ofPipeline(ParsedEvent event, long runId, Instant createdAt) {
     Map<Long, WorkflowJob> jobs = new LinkedHashMap<>();
     for (Fields fields : event.fields().elements(JOBS)) {

@@ -37,9 +37,9 @@ final class GitLabKeys {
   }
 
   /**
-   * Returns two import keys for an issue or merge request event: one for its action, and one for an
-   * {@code update} at the same time. The second keeps an import from sending an update whose state
-   * this event already contains.
+   * Returns the import keys of an issue or merge request event: one for its action, and one for an
+   * {@code update} at the same time. The second key stops an import from sending the same state
+   * again as an update.
    */
   private static Stream<EventKey> changeKeys(
       String type, NormalizedEvent.Subject subject, Fields attributes) {

@@ -25,9 +25,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The provider for GitLab, as documented in "Webhooks" and "Webhook events". With a signing token
- * it uses Standard Webhooks signatures. Older versions have only the secret token, which they send
- * in plain text.
+ * The provider for GitLab, based on its "Webhooks" and "Webhook events" documentation. A request is
+ * authenticated either by a Standard Webhooks signature, if the webhook has a signing token, or by
+ * a secret token in plain text, which is all that older GitLab versions support.
  *
  * <p>GitLab generates a different delivery id for each webhook, so the event id is a hash of type
  * and body.

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Reads a GitLab push, and its commits or its tag. GitLab's payload has no time, so the push is
- * dated at its receipt, unless it has {@link GitLabProvider#DELIVERED_AT}.
+ * Reads a GitLab push, and its commits or its tag. GitLab sends no time for a push, so the time of
+ * receipt is used, or {@link GitLabProvider#DELIVERED_AT} for a recovered or imported push.
  */
 final class GitLabPushes {
   static final List<String> PATHS =

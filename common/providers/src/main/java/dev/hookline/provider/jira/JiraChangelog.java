@@ -47,8 +47,9 @@ final class JiraChangelog {
 
   /**
    * Returns the id of the field that a changelog item changes. Old Jira Server payloads have no
-   * {@code fieldId}, so the id is then derived from the field's name. A custom field can have any
-   * name, so it then gives the empty string, except for Epic Link.
+   * {@code fieldId}, so the field's name is used in lower case. In those payloads, custom fields
+   * other than Epic Link give the empty string, because their names could clash with built-in
+   * fields.
    */
   private static String field(Fields item) {
     if (!item.id("fieldId").isEmpty()) {

@@ -16,7 +16,7 @@ final class JiraCredits {
 
   private JiraCredits() {}
 
-  /** Returns whether the change set the resolution of an unresolved issue. */
+  /** Returns whether the event is an update that gives an unresolved issue a resolution. */
   static boolean isResolved(String eventType, Fields fields) {
     return eventType.equals("jira:issue_updated") && JiraChangelog.setsResolution(fields);
   }

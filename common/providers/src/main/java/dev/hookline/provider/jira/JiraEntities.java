@@ -14,7 +14,10 @@ import java.util.regex.Pattern;
  */
 public final class JiraEntities {
 
-  /** The comment's URL. It holds the issue id if the body has no issue, as in Jira Server. */
+  /**
+   * The path of a comment's URL. The issue id is taken from this URL if the payload has no issue,
+   * as in Jira Server.
+   */
   static final String COMMENT_SELF = "comment.self";
 
   /**

@@ -13,7 +13,9 @@ import java.util.List;
  */
 public final class JiraEventTimes {
 
-  /** The {@code when} value for a {@code jira:issue_updated} event that resolves the issue. */
+  /**
+   * The condition in {@link #TABLE} for a {@code jira:issue_updated} event that resolves the issue.
+   */
   static final String RESOLVED = "resolved";
 
   private static final String TIMESTAMP = "timestamp";

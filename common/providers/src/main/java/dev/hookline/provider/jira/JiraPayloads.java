@@ -60,9 +60,9 @@ final class JiraPayloads {
   }
 
   /**
-   * Returns the paths that may hold the account that caused the event. Jira Cloud's comment events
-   * have an {@code author} but no {@code user}. In events about a user, {@code user} is the
-   * affected account instead.
+   * Returns the paths at which to look for the user who caused the event, in order of preference.
+   * For example, Jira Cloud's comment events have an {@code author} but no {@code user}. The list
+   * is empty for events such as {@code user_created}, whose {@code user} is the affected account.
    */
   private static List<String> actorPaths(String eventType) {
     int end = eventType.indexOf('_');

@@ -23,8 +23,8 @@ import java.util.Optional;
 
 /**
  * The provider for Jira, based on "Webhooks" in the Jira Cloud documentation. The event type is the
- * body's {@code webhookEvent}. The event id is a hash of type and body, because each Cloud webhook
- * has its own identifier for an event and Data Center sends none.
+ * body's {@code webhookEvent}. The event id is a hash of type and body, because Jira Cloud gives
+ * the same event a different id in each webhook, and Data Center sends no id.
  */
 public final class JiraProvider extends HubSignatureProvider {
   public static final String NAME = "jira";
@@ -33,7 +33,8 @@ public final class JiraProvider extends HubSignatureProvider {
   static final String EVENT_FIELD = "webhookEvent";
 
   /**
-   * The event type of a webhook that a workflow's post function sends. Its body has no event type.
+   * The event type that Hookline assigns to a webhook from a Jira workflow's post function, because
+   * its body names none.
    */
   static final String POST_FUNCTION = "post_function";
 

@@ -1,6 +1,6 @@
 /**
- * Jira, Cloud and Data Center, old and new. Fields and their meaning are from Atlassian's
- * "Webhooks" pages for Cloud and Data Center.
+ * The provider for Jira Cloud, Data Center and Server. It is based on Atlassian's "Webhooks"
+ * documentation for Cloud and Data Center.
  */
 @NullMarked
 package dev.hookline.provider.jira;

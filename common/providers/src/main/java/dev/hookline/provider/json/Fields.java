@@ -65,8 +65,8 @@ public final class Fields {
   }
 
   /**
-   * Returns a copy in which the values at the given paths are replaced. Array elements are
-   * unchanged.
+   * Returns a copy in which the values at the given paths are replaced. It cannot replace a value
+   * inside an array element.
    */
   public Fields with(Map<String, JsonValue> changes) {
     Fields copy = new Fields(new HashMap<>(values), new HashMap<>(rawValues), arrays, prefix);
@@ -113,8 +113,8 @@ public final class Fields {
   }
 
   /**
-   * Returns a string that may be long, such as a title, a ref or a message; at most its first 256
-   * KiB. Returns the empty string for other values.
+   * Returns a string that may be long, such as a commit message, truncated to 256 KiB. Returns the
+   * empty string if the value is not a string.
    */
   public String text(String path) {
     return kind(path) == JsonValue.Kind.OVERLONG ? textOrJson(path) : string(path);
@@ -129,7 +129,7 @@ public final class Fields {
         .orElse("");
   }
 
-  /** Like {@link #text}, but returns the JSON of an object or array. */
+  /** Like {@link #text}, but if the value is an object or array, returns its JSON text. */
   public String textOrJson(String path) {
     RawJson raw = rawValues.get(absolute(path));
     return raw == null ? string(path) : raw.text(MAX_TEXT_BYTES);

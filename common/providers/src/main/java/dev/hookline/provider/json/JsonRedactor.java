@@ -54,8 +54,9 @@ public final class JsonRedactor {
   }
 
   /**
-   * Returns a redacted copy, or the argument itself if it has nothing to remove. The first of two
-   * passes only computes the size, so that no memory is needed beyond the result.
+   * Returns a redacted copy, or the argument itself if it has nothing to remove. The JSON is
+   * scanned twice, first to compute the size of the copy, so that no memory is needed beyond the
+   * result.
    *
    * @param json must have passed {@link JsonBody#validate}
    */

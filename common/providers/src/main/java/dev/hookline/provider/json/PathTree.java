@@ -96,8 +96,8 @@ public final class PathTree {
 
   /**
    * Selects one field of each element of an array for {@link Fields#values}, and returns this tree.
-   * The array itself is selected too, so {@link Fields#kind} can tell an empty array from a missing
-   * one.
+   * Elements without that field are skipped. The array itself is selected too, so {@link
+   * Fields#kind} can tell an empty array from a missing one.
    */
   public PathTree withValues(String array, String field) {
     node(array).selected = true;

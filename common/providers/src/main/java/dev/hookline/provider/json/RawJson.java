@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * The position of a value in a body that the parser has validated. The value is decoded on demand
- * and only in part, whereas the parser would allocate all of it.
+ * The position of a value in a JSON body that is known to be valid. It allows decoding only the
+ * beginning of a long value, whereas a JSON parser would allocate all of it.
  *
- * @param start the offset of the opening quote, bracket or brace
+ * @param start the offset of the value's first byte, such as its opening quote
  */
 record RawJson(byte[] json, int start) {
   /**

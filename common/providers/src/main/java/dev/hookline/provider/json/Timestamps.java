@@ -77,7 +77,8 @@ public final class Timestamps {
   /**
    * Parses ISO 8601, or an epoch timestamp in a known unit.
    *
-   * @param fractionDigits 0 for seconds, up to 9 for nanoseconds
+   * @param fractionDigits the unit of an epoch timestamp: 0 for seconds, 3 for milliseconds, 6 for
+   *     microseconds or 9 for nanoseconds
    */
   public static Optional<Instant> parseInUnit(String text, int fractionDigits) {
     if (!LONG_EPOCH_NUMBER.matcher(text).matches()) {
@@ -124,8 +125,8 @@ public final class Timestamps {
   }
 
   /**
-   * Rewrites GitLab's {@code 2026-03-02 09:00:00 UTC} and {@code 2026-03-02 11:00:00 +0200} as ISO
-   * 8601, also with a fraction or a colon in the offset. Returns other text unchanged.
+   * Rewrites GitLab's timestamps, such as {@code 2026-03-02 09:00:00 UTC} or {@code 2026-03-02
+   * 11:00:00.123 +0200}, as ISO 8601. Returns other text unchanged.
    */
   public static String toIso(String text) {
     Matcher time = GITLAB_FORMAT.matcher(text);

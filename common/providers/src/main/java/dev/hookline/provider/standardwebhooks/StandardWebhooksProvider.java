@@ -14,10 +14,11 @@ import java.util.Map;
 /**
  * The provider for any sender that follows the <a href="https://www.standardwebhooks.com">Standard
  * Webhooks</a> specification. The signature covers id, timestamp and body, so a captured delivery
- * can neither be changed nor sent again later. Only the symmetric signature ({@code v1}) is read.
+ * can neither be changed nor be replayed after more than five minutes. Only the symmetric signature
+ * ({@code v1}) is read.
  *
- * <p>For a custom source, the gateway writes the event time into the Kafka record. For this
- * provider, the job reads it from the payload, because older records do not have it.
+ * <p>Unlike for custom sources, the job reads the event time from the payload, because older Kafka
+ * records of this provider do not carry an event time from the gateway.
  */
 public final class StandardWebhooksProvider extends CustomProvider {
 

@@ -25,8 +25,8 @@ final class FactsWait {
   private FactsWait() {}
 
   /**
-   * Waits up to a minute for the worker to update the facts, unless the worker is down. A timeout
-   * is not an error.
+   * Waits up to a minute for the worker to update the facts, unless the worker is down, and then
+   * recomputes the findings. A timeout only prints a message.
    *
    * @param org the organisation that has changed, or {@link FactProgress#ALL}
    */
@@ -74,8 +74,8 @@ final class FactsWait {
   }
 
   /**
-   * Recomputes the findings if ClickHouse's writer user is configured. After a new catalog or an
-   * erasure, the worker would take up to an hour to do so.
+   * Recomputes the findings at once, because after a new catalog or an erasure the worker would
+   * take up to an hour to do so. Does nothing unless ClickHouse's writer user is configured.
    */
   private static void updateFindings(Installation installation, FactProgress.Reading reading) {
     for (String org : reading.organisations().keySet()) {

@@ -62,8 +62,8 @@ final class FilterOptions {
    * must be known to Hookline.
    *
    * @param period the grouping period, such as {@code week}; empty for the default
-   * @param parameters the parameters of the query to filter. For example, {@code --team} is refused
-   *     unless they include {@code team}.
+   * @param parameters the names of the SQL parameters that the filtered query accepts. For example,
+   *     {@code --team} is refused unless {@code team} is among them.
    * @throws HooklineException if an option is invalid
    */
   PanelFilter load(Installation installation, String period, Set<String> parameters) {

@@ -64,8 +64,8 @@ public final class FindingsCommand extends JsonCommand {
   }
 
   /**
-   * Prints the main findings of a {@link FindingsAnswer} with their effects, and then how many
-   * metrics had enough data to be tested.
+   * Prints the findings of a {@link FindingsAnswer}, and then how many metrics had enough data to
+   * be tested. A finding that is an effect of another one is printed as a line below its cause.
    */
   public static void print(Terminal terminal, String org, JsonNode answer) {
     answer.get("findings").forEach(finding -> printFinding(terminal, org, finding));

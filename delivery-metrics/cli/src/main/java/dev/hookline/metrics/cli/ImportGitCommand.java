@@ -113,9 +113,9 @@ public final class ImportGitCommand extends JsonCommand {
   }
 
   /**
-   * Sends the clone's commits and tags that the installation does not have yet, and prints a
-   * summary. It then repeats earlier erasures on the imported rows, because the clone still
-   * contains the erased names.
+   * Sends those commits and tags of the clone that the installation does not have yet, and prints a
+   * summary. It then repeats earlier erasures of personal data on the imported rows, because the
+   * clone still contains the erased names.
    */
   public static GitImport.Result importInto(
       Installation installation, CliContext context, GitClone git, String org, Terminal terminal)

@@ -95,8 +95,9 @@ public final class PanelCommand extends JsonCommand {
   }
 
   /**
-   * Returns a line for each metric whose verdict is {@code worse}, {@code better} or {@code
-   * stalled}, in a table of services or teams. The web page shows these verdicts inside the cells.
+   * Lists the metrics in a table of services or teams whose verdict is {@code worse}, {@code
+   * better} or {@code stalled}, one per line. The web page shows these verdicts inside the cells
+   * instead.
    */
   private static List<String> findings(ResultTable table) {
     List<String> lines = new ArrayList<>();

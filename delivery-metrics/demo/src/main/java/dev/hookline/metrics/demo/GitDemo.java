@@ -134,8 +134,10 @@ final class GitDemo {
   }
 
   /**
-   * Returns a filter for the last 90 days, extended back to include all given deployment days. If
-   * the last deployment is over 90 days old, the period ends on that day instead of today.
+   * Returns a filter for the last 90 days, or for the 90 days up to the newest deployment if there
+   * was none in that time. The range is extended back to include all given deployments.
+   *
+   * @param newestFirst the days of the latest deployments
    */
   private PanelFilter filter(RepositoryIdentity repository, List<LocalDate> newestFirst) {
     LocalDate to = LocalDate.now(UTC).plusDays(1);

@@ -17,9 +17,10 @@ import org.jspecify.annotations.Nullable;
  * @param deployingJobs the CI jobs that really deploy, rather than prepare or check a deployment
  * @param rollbackWorkflows the CI workflows that restore the previous deployment
  * @param hotfixes the labels, branches and titles of pull requests that repair production
- * @param releaseBranches the branches that are cut from the development branch
- * @param mergeSubjects the subjects of merge commits
- * @param corrections in the order of the file
+ * @param releaseBranches the names of release branches, which are assumed to be cut from the
+ *     development branch
+ * @param mergeSubjects the commit subjects that identify a merge commit if its parents are unknown
+ * @param corrections manual overrides for single incidents and deployments, in file order
  * @param services sorted by name
  * @param people each person's accounts in lower case, such as {@code github:octocat}
  * @param teams each team's members, given as person names or accounts
@@ -133,7 +134,8 @@ public record Catalog(
    * @param job the workflow's job that must succeed; if empty, the whole run
    * @param environment the environment of the deployments, if the events name none
    * @param repository the only repository that the rule applies to; if empty, the rule is general
-   * @param branch the branch whose merges deploy; if empty, the default branch
+   * @param branch the branch whose merges or workflow runs deploy. If empty, merges into the
+   *     default branch count, or runs on any branch.
    * @param pattern the tags that deploy; if empty, all
    */
   public record Rule(
@@ -166,10 +168,12 @@ public record Catalog(
   public record Issues(Patterns dropped, Patterns bugs) {}
 
   /**
-   * Which issues and alerts are incidents, and how long a rollout is blamed for them.
+   * Defines which issues and alerts are incidents, and for how long after a rollout an incident is
+   * attributed to that rollout.
    *
    * @param external the titles, labels and Jira components of incidents that no deployment caused
-   * @param matchAll whether an issue needs both a label and a type, not just either
+   * @param matchAll whether an issue must match both {@code labels} and {@code types} to be an
+   *     incident, instead of either
    * @param window how long after a rollout an incident, revert or hotfix still marks it as failed
    * @param severities the severities of the alerts that count
    * @param serviceLabels the labels that may name an alert's service, by priority
@@ -221,10 +225,10 @@ public record Catalog(
    * @param aliases its other names in PagerDuty, Jira components, labels and reports
    * @param repository where its code is, such as {@code acme/shop}
    * @param paths its directories, each ending in a slash; if empty, the whole repository
-   * @param environment the only environment that counts for it
-   * @param project its Jira project, for incidents
-   * @param tags its tags and releases; if empty, all
-   * @param deployedFrom its manifests, if another repository deploys it (GitOps)
+   * @param environment the environment whose deployments belong to the service; may be empty
+   * @param project the Jira project in which its incidents are filed
+   * @param tags the patterns for the names of its tags and releases; if empty, all
+   * @param deployedFrom where its manifests are, if another repository deploys it (GitOps)
    */
   public record Service(
       String name,

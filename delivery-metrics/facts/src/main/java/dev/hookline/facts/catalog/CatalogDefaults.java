@@ -58,8 +58,9 @@ public final class CatalogDefaults {
   public static final Patterns EXPORTERS = ROOT.section("hints").patterns("exporters");
 
   /**
-   * Words such as {@code review} that usually indicate an environment. They are ignored in an
-   * alert's {@code namespace} label, where they are often a product name.
+   * Words such as {@code review} that suggest a non-production environment, but are also common in
+   * product names. The default patterns for these words are not applied to an alert's {@code
+   * namespace} label, because a namespace is often named after a product.
    */
   public static final List<String> PRODUCT_WORDS = ROOT.texts("product_words");
 

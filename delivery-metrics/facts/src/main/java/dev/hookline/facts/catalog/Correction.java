@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
  * incident or deployment. Strings that are not set are empty.
  *
  * @param incident the name of the incident; empty if the entry corrects a deployment
- * @param deployment the name of the corrected deployment, or of the incident's cause; empty if no
- *     deployment caused the incident
+ * @param deployment the name of the corrected deployment or, for an incident, of the deployment
+ *     that caused it; empty if the entry names no cause
  * @param service the service of that deployment
  * @param counts whether the deployment counts as a production deployment; null if the rules decide
  * @param failed whether the deployment's rollout failed; null if the rules decide

@@ -44,7 +44,10 @@ public record Glob(String text, List<String> literals, boolean isWord) {
     return text.startsWith("!");
   }
 
-  /** Returns whether a name matches this pattern, ignoring a leading {@code !}. */
+  /**
+   * Returns whether a name matches this pattern. The {@code !} of an exclusion is ignored, so
+   * {@code !dev} matches {@code dev}.
+   */
   public boolean matches(String name) {
     String lowerCase = name.toLowerCase(Locale.ROOT);
     if (!isWord) {

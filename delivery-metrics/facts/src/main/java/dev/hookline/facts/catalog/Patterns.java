@@ -74,8 +74,8 @@ public record Patterns(List<Glob> listed, List<Glob> defaults) {
   }
 
   /**
-   * Returns lower-case substrings such that every included name contains at least one of them, so
-   * that a query can use them as a prefilter. A pattern such as {@code *} yields an empty string.
+   * Returns lower-case substrings with which a query can prefilter names: every name that {@link
+   * #matches} contains at least one of them. A pattern such as {@code *} yields an empty string.
    */
   public List<String> requiredTexts() {
     return Stream.concat(listed.stream(), defaults.stream())

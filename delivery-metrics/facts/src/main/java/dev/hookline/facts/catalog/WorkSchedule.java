@@ -35,7 +35,7 @@ public record WorkSchedule(WorkingHours organisation, Map<String, WorkingHours> 
 
   /**
    * Reads the catalog's {@code working_hours} section. A team inherits from the organisation each
-   * key that it does not set.
+   * key that it does not set, but {@code from} and {@code to} can only be set together.
    */
   static WorkSchedule read(Section section, ZoneId timezone) {
     section.allow("days", "from", "to", "timezone", "teams");

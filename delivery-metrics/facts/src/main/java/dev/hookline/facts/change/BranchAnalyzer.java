@@ -47,8 +47,9 @@ final class BranchAnalyzer {
   }
 
   /**
-   * Returns the commits that one merge contributed to a push. They start after the previous pull
-   * request's merge commit in the push, and end with the merge commit {@code sha}.
+   * Returns the commits of a push that arrived with the merge commit {@code sha}, including that
+   * commit. If the push has the merge commit of an earlier pull request, only the commits after it
+   * are returned.
    */
   List<Commit> cameWithMerge(String sha, BranchPush push) {
     int end = push.positionOf(sha) + 1;
@@ -106,8 +107,8 @@ final class BranchAnalyzer {
   }
 
   /**
-   * Returns the commits that were first pushed to a pull request's branch, without the merge
-   * commits of other pull requests.
+   * Returns the commits that appeared on a pull request's branch before any other branch, without
+   * the merge commits of other pull requests.
    */
   Stream<Commit> commitsOf(PullRequestHistory request) {
     return pushesOf(request).stream()
@@ -133,9 +134,9 @@ final class BranchAnalyzer {
   }
 
   /**
-   * Returns whether these pushes created a branch and began with new commits. Such a branch is not
-   * a promotion even if other pull requests were merged into it, because it is the base of stacked
-   * pull requests.
+   * Returns whether the pushes to a branch show that it was created for new work, rather than to
+   * collect merges. Pull requests that are merged into such a branch are stacked pull requests, so
+   * they do not make it a promotion.
    */
   private boolean startsWithOwnWork(List<BranchPush> pushes) {
     return !pushes.isEmpty()

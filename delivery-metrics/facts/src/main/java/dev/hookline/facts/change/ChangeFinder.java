@@ -43,8 +43,9 @@ final class ChangeFinder {
   }
 
   /**
-   * Returns the direct commits in a push to the default branch. Only commits listed after the last
-   * merge commit of a pull request qualify.
+   * Returns the direct commits in a push to the default branch. If the push contains a pull
+   * request's merge commit, the commits before it are taken to be part of that merge and are left
+   * out.
    */
   private List<Change> directCommitsOf(BranchPush push) {
     List<Change> changes = new ArrayList<>();

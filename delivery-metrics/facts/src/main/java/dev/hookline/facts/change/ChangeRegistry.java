@@ -77,8 +77,9 @@ public final class ChangeRegistry {
   }
 
   /**
-   * Visits the {@link Change#index indexes} of the changes that count as deployed when a commit is
-   * deployed. These are the changes whose merge commit, final head commit or cherry-pick it is.
+   * Visits the {@link Change#index indexes} of the changes that a commit delivers when it is
+   * deployed, not counting its ancestors. A change is delivered by its merge commit, by its final
+   * head commit, and by any cherry-pick of it.
    */
   public void visitDeliveredBy(int commitIndex, IntConsumer visitor) {
     delivered.forEach(commitIndex, visitor);
@@ -102,7 +103,10 @@ public final class ChangeRegistry {
     return change.isPromotion() ? List.of() : copies.originalsOf(change);
   }
 
-  /** Returns the commits that were first pushed to the branch of a pull request. */
+  /**
+   * Returns the commits that appeared on a pull request's branch before any other branch, without
+   * the merge commits of other pull requests.
+   */
   public List<Commit> branchCommits(PullRequestHistory request) {
     return branches.commitsOf(request).toList();
   }
@@ -132,8 +136,8 @@ public final class ChangeRegistry {
   }
 
   /**
-   * Returns the change that a commit belongs to, or null. A change whose merge commit it is takes
-   * precedence over a change that merely contains it. The hash may be abbreviated.
+   * Returns the change that a commit belongs to, or null. If the commit is the merge commit of one
+   * change and an ordinary commit of another, the former is returned. The hash may be abbreviated.
    */
   @Nullable Change withCommit(String hash) {
     String sha = history.graph().expand(hash);

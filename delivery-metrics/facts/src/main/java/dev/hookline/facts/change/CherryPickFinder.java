@@ -26,10 +26,10 @@ import java.util.stream.Stream;
  * also a copy if an earlier commit on another branch has the same author, author date and subject,
  * all of which a cherry-pick preserves.
  *
- * <p>If the same branch and head commit were merged into several base branches, the pull request
- * into the default branch is the original, or else the earliest one, and those into other branches
- * are copies. A pull request is also a copy if its merge commit, or each of its own commits, copies
- * a change on another branch.
+ * <p>A pull request is a copy if its merge commit, or each of its own commits, copies a change on
+ * another branch. If several pull requests merged the same branch and head commit into different
+ * base branches, one is the original and the others are copies. The original is the one into the
+ * default branch, or else the earliest.
  */
 final class CherryPickFinder {
 
@@ -141,8 +141,8 @@ final class CherryPickFinder {
   }
 
   /**
-   * Returns whether a commit is the squash commit of a pull request. GitLab can create both a
-   * squash commit and a merge commit for one merge, so the two may differ.
+   * Returns whether a commit is the squash commit of a pull request. That need not be its merge
+   * commit, because GitLab can create both for one merge.
    */
   private boolean isSquashCommit(Commit commit, Change change) {
     PullRequestHistory request = change.request();

@@ -76,8 +76,8 @@ final class CloneCommitSelector {
 
   /**
    * Marks the commits that a pull request merged, so that they do not count as changes of their
-   * own. They are found through the clone's ancestry, because they may be older than the first
-   * reported push.
+   * own. They are looked up in the clone's commit graph, because they may have been pushed before
+   * the provider began to send webhooks.
    */
   private void cover(PullRequestHistory request) {
     List<String> parents = git.parents(request.sha());

@@ -11,8 +11,8 @@ import java.util.TreeMap;
 final class PathIndex {
 
   /**
-   * A growable list of {@link Change#index change indexes}. It avoids boxing, because every update
-   * reads all lists.
+   * A growable list of {@link Change#index change indexes}. It avoids boxing, because a lookup of
+   * the repository's root directory reads every list.
    */
   private static final class Indexes {
     int[] values = new int[1];
@@ -35,8 +35,8 @@ final class PathIndex {
   private final NavigableMap<String, Indexes> byDirectory = new TreeMap<>();
 
   /**
-   * The changes whose paths name a whole directory, meaning that any file below it may have
-   * changed.
+   * The changes that list a directory instead of single files, by that directory. Any file below it
+   * may have changed.
    */
   private final NavigableMap<String, Indexes> byWholeDirectory = new TreeMap<>();
 

@@ -19,8 +19,9 @@ public record Revert(Change change, Change original) {
       Comparator.comparing(Change::mergedAt).thenComparing(Change::sha).thenComparing(Change.ORDER);
 
   /**
-   * Returns a supplier of the repository's current reverts, oldest first. The original is
-   * identified by the commit or pull request that the revert names, or else by its title.
+   * Returns a supplier of the repository's current reverts, oldest first. The original is found by
+   * the commit hash or pull request number that the revert mentions, or else by the title quoted in
+   * {@code Revert "Add search"}.
    */
   public static Supplier<List<Revert>> allOf(ChangeRegistry changes) {
     Index<String, Change> byTitle = changes.all().indexAll(Revert::titlesOf, BY_TIME);

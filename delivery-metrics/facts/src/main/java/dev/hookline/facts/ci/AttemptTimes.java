@@ -88,8 +88,9 @@ final class AttemptTimes {
   }
 
   /**
-   * Returns whether a job of a child pipeline ended after the parent's last update. GitLab's
-   * reported duration does not include child pipelines that the parent does not wait for.
+   * Returns whether a job of a child pipeline ended after the parent pipeline's last update. The
+   * duration that GitLab reports is then too short, because it leaves out child pipelines that the
+   * parent does not wait for.
    */
   private boolean hasChildThatEndedLater() {
     return attempt.jobs().stream()

@@ -32,8 +32,9 @@ public final class CiFacts {
   }
 
   /**
-   * Returns a {@link WorkflowRunFact} for each attempt, sorted by run and attempt. Each is followed
-   * by its {@link WorkflowJobFact}s, sorted by id. Jobs of an unknown run have no rows.
+   * Returns a {@link WorkflowRunFact} for each attempt of a run, sorted by run and attempt. Each is
+   * followed by its {@link WorkflowJobFact}s, sorted by id. A job has no row if it was skipped, is
+   * still waiting to start, or belongs to an unknown run.
    *
    * @param repoName the repository's newest name; empty if it is not known
    */

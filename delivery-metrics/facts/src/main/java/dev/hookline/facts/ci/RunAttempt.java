@@ -28,8 +28,8 @@ record RunAttempt(WorkflowRun run, List<WorkflowJob> jobs) {
   }
 
   /**
-   * Returns whether a job started before the given time. For a job that never got a runner, its end
-   * time is used.
+   * Returns whether a job started before the given time. A job that had ended by then counts too,
+   * even if it never got a runner.
    */
   static boolean startedBefore(WorkflowJob job, Instant time) {
     Instant startedAt = job.startedAt();

@@ -40,8 +40,8 @@ final class RunnerWaits {
   }
 
   /**
-   * Returns when a runner started a job; null if none did. That includes a job whose approval was
-   * refused, although the provider reports a start time for it.
+   * Returns when a runner started a job; null if none did. The result is also null for a job whose
+   * approval was refused, although the provider reports a start time for it.
    */
   @Nullable Instant startedAt(WorkflowJob job) {
     Instant startedAt = job.startedAt();
@@ -57,8 +57,8 @@ final class RunnerWaits {
 
   /**
    * Returns when a job was queued, calculated from the queue duration that the provider reports;
-   * null if it cannot be calculated. GitLab's duration keeps growing for a job that ended without a
-   * runner, so the result for such a job is never earlier than its creation.
+   * null if it cannot be calculated. If a job ended without a runner, GitLab's duration keeps
+   * growing, so the job's creation time is used as a lower bound.
    */
   static @Nullable Instant reportedQueuedAt(WorkflowJob job) {
     Instant startedAt = job.startedAt();

@@ -16,8 +16,8 @@ import java.util.Map;
  */
 public final class AlertEnvironments {
   /**
-   * The {@code namespace} label, which is treated specially because it names a product more often
-   * than an environment.
+   * The {@code namespace} label of an alert. It is weak evidence of the environment, because a
+   * namespace is more often named after a product.
    */
   public static final String NAMESPACE = "namespace";
 
@@ -35,9 +35,10 @@ public final class AlertEnvironments {
   }
 
   /**
-   * Returns an alert's environment, taken from the first of the catalog's environment labels whose
-   * value is known to be production or non-production. Failing that, the first of those labels that
-   * the alert has is used. If it has none, the environment's name is empty.
+   * Returns an alert's environment. The catalog's environment labels are tried in order, and the
+   * first whose value is known to be production or non-production wins. If no value is known, the
+   * first non-empty one is used. If the alert has none of the labels, the environment's name is
+   * empty.
    */
   public Environment of(ServiceAlert alert) {
     String service = catalog.incidents().serviceOf(alert);

@@ -19,8 +19,8 @@ final class ChangeLinker {
   static final int ROLLOUTS_FOR_USUAL_GAP = 5;
 
   /**
-   * The minimum time that is assumed between two rollouts. A change that was merged at most this
-   * long before the first known rollout is always attributed to that rollout.
+   * The lower bound for the estimated time between two rollouts. A change that was merged at most
+   * this long before the first known rollout is never assumed to have shipped earlier.
    */
   private static final Duration MIN_USUAL_GAP = Duration.ofDays(7);
 
@@ -105,10 +105,11 @@ final class ChangeLinker {
   }
 
   /**
-   * Returns the time before which a merged change was probably shipped by an unreported deployment,
-   * rather than by the first known rollout. It precedes that rollout by the longest interval
-   * between the first {@link #ROLLOUTS_FOR_USUAL_GAP} rollouts, and by at least {@link
-   * #MIN_USUAL_GAP}.
+   * Returns the cutoff for the changes of the first known rollout. A change that was merged before
+   * the cutoff was probably shipped by an earlier, unreported deployment.
+   *
+   * <p>The cutoff precedes the first rollout by the longest gap between the first {@link
+   * #ROLLOUTS_FOR_USUAL_GAP} rollouts, and by at least {@link #MIN_USUAL_GAP}.
    */
   private static Instant oldBefore(List<Rollout> rollouts) {
     Duration usualGap = MIN_USUAL_GAP;

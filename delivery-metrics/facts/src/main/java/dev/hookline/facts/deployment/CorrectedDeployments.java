@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CorrectedDeployments {
 
-  /** Identifies a deployment of a service. */
+  /** Identifies the deployment that a correction refers to. */
   public record Target(Service service, String source, String id) {
     public static Target of(Service service, Deployment deployment) {
       return new Target(service, deployment.source(), deployment.id());

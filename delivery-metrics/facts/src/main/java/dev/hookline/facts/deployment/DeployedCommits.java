@@ -16,10 +16,11 @@ import java.util.function.IntConsumer;
 /**
  * Determines which commits each successful deployment of a service contains.
  *
- * <p>This comes from the commit graph, with two assumptions where the graph has no answer. A
- * deployment of an unknown commit is assumed to deploy the tip that its branch had when the
- * deployment was created. A deployed topic branch with an unknown starting point is assumed to be a
- * hotfix on top of the live commit, so it does not ship the changes waiting on the default branch.
+ * <p>This comes from the commit graph, with assumptions where the graph has no answer. A deployment
+ * of an unknown commit is assumed to deploy the tip that its branch had when the deployment was
+ * created. A deployed topic branch with an unknown starting point is assumed to start at its base
+ * branch, unless it {@linkplain #mayBeHotfix may be a hotfix}. A hotfix is assumed to build on the
+ * live commit, so it does not ship the changes waiting on the default branch.
  */
 final class DeployedCommits {
   private static final int NONE = -1;
@@ -56,8 +57,9 @@ final class DeployedCommits {
 
   /**
    * Appends successful production deployments, oldest first. Returns false and appends nothing if
-   * they change the guesses for earlier deployments, as the first deployment of another branch
-   * does. The caller must then start again with a new instance.
+   * they may invalidate the commits guessed for earlier deployments, for example when the service
+   * first deploys a branch other than the default branch. The caller must then start again with a
+   * new instance.
    */
   boolean append(List<Deployment> later) {
     boolean hasOtherBranches = shipsOtherBranches || later.stream().anyMatch(this::isOfOtherBranch);
@@ -89,8 +91,8 @@ final class DeployedCommits {
 
   /**
    * Visits the commits that a deployment contains, except those in {@code seen}. Call it for the
-   * deployments in order, because a hotfix does not visit the commits of the earlier deployment
-   * that it is assumed to build on.
+   * deployments in order, because for a hotfix it skips the commits of the earlier deployment that
+   * the hotfix is assumed to build on.
    *
    * @see dev.hookline.facts.graph.CommitGraph#visitNew
    */
@@ -144,8 +146,8 @@ final class DeployedCommits {
   /**
    * Returns whether a deployed topic branch may be a hotfix on top of the live commit, rather than
    * an ordinary release that starts at its base branch. This is true if the branch is named like a
-   * hotfix, or its base commit is unknown. Otherwise its base must be the default or the
-   * development branch, and the service must not deploy only topic branches.
+   * hotfix, or its base commit is unknown. It is also true if the branch is based on the default or
+   * development branch, unless the service deploys nothing but topic branches.
    */
   private boolean mayBeHotfix(UnknownStart start) {
     return start.isHotfix()

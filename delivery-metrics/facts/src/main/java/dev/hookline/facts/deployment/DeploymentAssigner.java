@@ -239,7 +239,7 @@ public final class DeploymentAssigner {
   /**
    * Adds each {@link DeploymentReport} as a deployment of the service that it names, creating the
    * service if necessary. That service then counts separately, even if it is also in a group of
-   * services that are deployed together.
+   * services that are deployed together. Flux reports that repeat a revision are skipped.
    */
   private void addReports(
       List<DeploymentReport> reports,

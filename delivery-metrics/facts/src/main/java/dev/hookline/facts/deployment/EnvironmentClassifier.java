@@ -9,8 +9,8 @@ import java.util.Map;
 
 /**
  * Decides whether an environment is production. The catalog takes precedence, then the provider's
- * flag, then the default patterns. An environment that a service names in the catalog is always
- * production.
+ * flag, then the default patterns. A name that the catalog gives as a service's {@code environment}
+ * is always production.
  *
  * <p>Decisions are cached, so the class is not thread-safe.
  */

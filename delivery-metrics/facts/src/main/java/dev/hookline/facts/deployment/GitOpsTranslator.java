@@ -52,7 +52,8 @@ final class GitOpsTranslator {
    *
    * <p>Returns nothing if the deployment does not change this service's manifests. That is common
    * with Flux, which reports every manifest commit for every service. A deployment from Hookline's
-   * reporting API is always kept, because it names its service.
+   * reporting API is always kept, because it names its service. A report from Flux or the API is
+   * returned unchanged if its commit is not a known manifest commit.
    */
   Optional<Deployment> next(Deployment deployment) {
     boolean isReport = deployment.method().equals("api");
@@ -112,9 +113,9 @@ final class GitOpsTranslator {
 
   /**
    * Returns the deployed commit of the code repository; empty if it is unknown. It is taken from
-   * the deployment's payload, or else from the newest manifest commit message that names a code
-   * commit. If a message names two, as in "from A to B", the commit that is not live is used. A
-   * revert of "deploy B" restores the commit that B replaced.
+   * the deployment's payload, or else from the newest manifest commit whose message mentions a code
+   * commit. If the message mentions two, as in "from A to B", the commit that is not live is used.
+   * A revert of "deploy B" restores the commit that B replaced.
    */
   private String codeOf(Deployment deployment, List<Commit> touching, Environment environment) {
     Optional<String> inPayload = known(deployment.code().hashes()).findFirst();

@@ -37,9 +37,10 @@ final class HelperJobs {
   }
 
   /**
-   * Returns whether a deployment status comes from a job that only prepares or checks a deployment.
-   * The catalog's {@code deploying_jobs} patterns decide. A job that no pattern matches is such a
-   * helper if a deploying job of the same workflow reports the same commit and environment.
+   * Returns whether a deployment status comes from a helper job, which only prepares or checks a
+   * deployment. The catalog's {@code deploying_jobs} patterns decide which jobs really deploy. A
+   * job that no pattern matches is a helper only if a deploying job of the same workflow reports
+   * the same commit and environment.
    */
   boolean isByHelper(DeploymentStatus status) {
     if (status.job().isEmpty()) {

@@ -8,12 +8,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Excludes an additional tag on a commit that a service has already released, unless its version is
- * higher than the live version.
+ * Keeps an extra tag on a previously released commit from counting as a deployment, unless its
+ * version is higher than the live version.
  *
- * <p>For example, a project tags v3.11.0, then v3.11.1, and then puts v0.311.0 on the first commit
- * as the version of its library. The last tag is not a deployment, because nobody went back to that
- * commit. Putting v3.11.2 on the first commit would be a rollback.
+ * <p>For example, a project tags v3.11.0, then v3.11.1, and then adds v0.311.0 to the commit of
+ * v3.11.0 as the version of its library. The last tag is not a deployment, because nobody went back
+ * to that commit. Adding v3.11.2 to that commit would be a rollback.
  */
 public final class RedundantTagFilter {
   private final Set<String> releasedCommits = new HashSet<>();

@@ -111,8 +111,8 @@ public final class RepositoryNames {
   }
 
   /**
-   * Returns whether {@code repository} has the newest known name of its repository, and no other
-   * repository has taken over that name.
+   * Returns whether the name in {@code repository} is still current: the repository has not been
+   * renamed since, and no other repository has taken over the name.
    */
   public boolean isCurrent(Repository repository) {
     Repository newest = withKey(keyOf(repository));

@@ -18,8 +18,8 @@ import java.util.Set;
  * previously live commit.
  *
  * <p>Such a workflow runs on the default branch and takes its target as an input, so GitHub reports
- * the branch's tip as deployed. Taken literally, the rollback would appear to ship the waiting
- * changes, and would not mark any rollout as failed.
+ * the branch's tip as deployed. Without the correction, the rollback would appear to ship all
+ * undeployed changes of that branch, and would not mark any rollout as failed.
  */
 final class RollbackWorkflows {
   private final Patterns workflows;
@@ -94,9 +94,9 @@ final class RollbackWorkflows {
     }
 
     /**
-     * Applies a rollback and returns the restored commit. Consecutive rollbacks do not go further
-     * back unless they report an older commit, because they are assumed to be jobs or runs of one
-     * rollback.
+     * Applies a rollback and returns the restored commit. Consecutive rollbacks are assumed to be
+     * jobs or runs of a single rollback, so together they go back only one step, unless they report
+     * an older commit.
      */
     String rollBack(String reportedSha, CommitGraph graph) {
       if (commits.isEmpty() || isOlder(reportedSha, graph)) {

@@ -35,7 +35,10 @@ public final class Rollout {
     return first.liveAt();
   }
 
-  /** Returns the changes that this rollout shipped first, excluding promotions and backports. */
+  /**
+   * Returns the changes that this rollout was the first to ship and that count for the metrics. See
+   * {@link #linked} for those that do not count.
+   */
   public List<Change> changes() {
     return changes;
   }

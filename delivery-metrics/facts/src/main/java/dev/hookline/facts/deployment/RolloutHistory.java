@@ -56,8 +56,8 @@ public final class RolloutHistory {
   /**
    * Returns the rollouts of a service.
    *
-   * @param previous the history from the last update, or null. If the service has only gained later
-   *     deployments, this instance may be extended and returned.
+   * @param previous the service's history from the last update, or null. If the service has only
+   *     gained later deployments, that history may be extended in place and returned.
    */
   public static RolloutHistory of(Service service, @Nullable RolloutHistory previous) {
     List<Deployment> live = service.deployments().stream().filter(Deployment::isLive).toList();
@@ -112,8 +112,8 @@ public final class RolloutHistory {
   }
 
   /**
-   * Returns the {@link Change#index indexes} of the changes that the current deployment of a
-   * production environment contains. A change stops being live after a rollback, or when a diverged
+   * Returns the {@link Change#index indexes} of the changes that are currently deployed in at least
+   * one production environment. A change stops being live after a rollback, or when a diverged
    * branch without it is deployed.
    */
   public LiveChanges liveChanges() {
@@ -131,8 +131,9 @@ public final class RolloutHistory {
   }
 
   /**
-   * Returns whether this history can be extended to {@code live} rather than rebuilt. The list must
-   * start with the deployments that the history already contains.
+   * Returns whether this history can be extended rather than rebuilt. That requires {@code live},
+   * the service's successful production deployments, to start with those that the history already
+   * has.
    */
   private boolean canGrowInto(List<Deployment> live) {
     if (live.size() < successes.size()) {

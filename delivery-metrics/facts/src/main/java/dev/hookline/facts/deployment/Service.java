@@ -26,7 +26,8 @@ public final class Service {
   private final List<Deployment> deployments = new ArrayList<>();
 
   /**
-   * Creates a service from its catalog entries. Without entries, it covers the whole repository.
+   * Creates a service from its catalog entries. Without entries, all changes of the repository
+   * belong to it.
    */
   Service(String name, List<Catalog.Service> entries, ChangeRegistry changes) {
     this.name = name;
@@ -53,7 +54,10 @@ public final class Service {
     return name;
   }
 
-  /** Returns the team that owns this service; empty if there is none. */
+  /**
+   * Returns the team that owns this service; empty if there is none, or if this is a group of
+   * services with different teams.
+   */
   public String team() {
     return team;
   }
@@ -114,8 +118,9 @@ public final class Service {
   }
 
   /**
-   * Returns whether a change touches this service's paths. A change whose files are unknown touches
-   * all paths.
+   * Returns whether a change belongs to this service, meaning that it touches the service's paths
+   * and was not {@linkplain #exclude left to another service}. A change whose files are unknown
+   * touches all paths.
    */
   public boolean covers(Change change) {
     return covers(change.index());
@@ -151,8 +156,9 @@ public final class Service {
   }
 
   /**
-   * Returns a value for comparing two versions of a service, made of its name, its team, its paths
-   * and the services whose changes it excludes.
+   * Returns a value for detecting whether a service's definition has changed between updates. It
+   * consists of the name, the team, the paths, and the outlines of the {@linkplain #exclude
+   * excluded} services.
    */
   public List<Object> outline() {
     return List.of(name, team, directories, excluded.stream().map(Service::outline).toList());

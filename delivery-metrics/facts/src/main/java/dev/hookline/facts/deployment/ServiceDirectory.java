@@ -28,10 +28,9 @@ public final class ServiceDirectory {
   public static final String UNKNOWN = "";
 
   /**
-   * Precedes each candidate repository key in {@link DeploymentReport#repository}. If a report
-   * names no repository, the fact store fills that field with the repositories that contain the
-   * reported commit, as in {@code " in github:12 in github:34"}. No repository name contains this
-   * string.
+   * The separator in a list of the repositories that contain a reported commit, as in {@code " in
+   * github:12 in github:34"}. If a deployment report names no repository, the fact store puts such
+   * a list into {@link DeploymentReport#repository}. No repository name contains this string.
    */
   public static final String HOLDER = " in ";
 
@@ -64,7 +63,7 @@ public final class ServiceDirectory {
    * Indexes the repositories of an organisation, and the services that deployment reports name.
    *
    * @param repositories one object for each name that a repository has had
-   * @param reports one report for each pair of service and repository is enough
+   * @param reports the deployment reports; one for each pair of service and repository is enough
    */
   public ServiceDirectory(
       Catalog catalog, Collection<Repository> repositories, Collection<DeploymentReport> reports) {
@@ -149,8 +148,8 @@ public final class ServiceDirectory {
   }
 
   /**
-   * Returns the catalog, with renamed repositories under their current names. The read is not
-   * recorded in {@code Lookups}, so it does not cause a recomputation when a repository is renamed.
+   * Returns the catalog, with renamed repositories under their current names. Unlike the lookups by
+   * name, this call is not tracked, so the caller is not recomputed when a repository is renamed.
    */
   public Catalog catalog() {
     return catalog;
@@ -263,9 +262,9 @@ public final class ServiceDirectory {
 
   /**
    * Returns the key of the repository that a deployment report belongs to, or {@link #UNKNOWN}. The
-   * repository and service names in the report are tried first, and then the only repository that
-   * contains the reported commit. The last resort is the repository inferred for the service's
-   * other reports, so that the service keeps a single history.
+   * repository and service names in the report are tried first, and then the repository that
+   * contains the reported commit, if exactly one does. The last resort is the repository inferred
+   * from the commits of the service's other reports, so that the service keeps a single history.
    */
   String repositoryOf(DeploymentReport report) {
     List<String> holders = holdersOf(report);
@@ -294,9 +293,9 @@ public final class ServiceDirectory {
   }
 
   /**
-   * Returns the key of the repository that a deployment report names. If that repository is unknown
-   * or only holds the service's manifests, returns the repository with the service's code, or else
-   * {@code fallback}.
+   * Returns the key of the repository that a deployment report names. If it names no known
+   * repository, or the one with the service's manifests, the repository is looked up by the
+   * service's name instead. Returns {@code fallback} if that fails too.
    */
   private String repositoryByName(DeploymentReport report, String fallback) {
     String service = lower(serviceOf(report));
@@ -311,8 +310,9 @@ public final class ServiceDirectory {
   }
 
   /**
-   * Returns the only repository that is named like the service, or else the only repository that
-   * the service's reports name, or {@link #UNKNOWN}.
+   * Returns the key of the repository that is named like a service, if there is exactly one.
+   * Otherwise returns the repository that the service's reports name if they agree, or {@link
+   * #UNKNOWN}.
    */
   private String usualRepository(String service) {
     Set<String> namesakes = names.fitting(service);

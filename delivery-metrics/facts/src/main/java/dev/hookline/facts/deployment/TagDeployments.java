@@ -11,8 +11,9 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Implements the {@code by: tag} and {@code by: release} rules. Pre-releases are marked as not
- * production, unless a pattern such as {@code v*-rc*} selects them explicitly.
+ * Turns tags and releases into deployments, for the {@code by: tag} and {@code by: release} rules.
+ * Pre-releases are marked as not production, unless a pattern such as {@code v*-rc*} selects them
+ * explicitly.
  */
 final class TagDeployments {
   private static final String PRE_RELEASE = "pre-release";

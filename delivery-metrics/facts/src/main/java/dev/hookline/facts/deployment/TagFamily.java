@@ -28,8 +28,8 @@ public final class TagFamily {
   private record Member(String name, VersionTag version, Instant at) {}
 
   /**
-   * The period before the newest release in which releases count as recent. The main family is
-   * chosen by its recent releases.
+   * A release is recent if it is at most this much older than the newest release. Recent releases
+   * decide which tag family is the main one.
    */
   private static final Duration RECENT = Duration.ofDays(365);
 
@@ -108,8 +108,8 @@ public final class TagFamily {
 
   /**
    * Returns the names of this family's tags, newest first. Tags with a suffix, such as {@code
-   * v1.2-broken}, are left out unless most tags have one, as in a project that tags {@code
-   * 4.1.Final}.
+   * v1.2-broken}, are left out. They are kept if most tags have a suffix, as in a project that tags
+   * {@code 4.1.Final}.
    */
   public List<String> tags() {
     List<Member> plain = members.stream().filter(member -> member.version().isPlain()).toList();
@@ -137,14 +137,14 @@ public final class TagFamily {
   }
 
   /**
-   * Returns the entry of the catalog's {@code deployments} that counts this family's tags as
-   * deployments, as YAML.
+   * Returns the YAML rule to add to the catalog's {@code deployments} so that this family's tags
+   * count as deployments.
    */
   public String rule(String repository) {
     return rule(repository, patterns());
   }
 
-  /** Returns the entry of the catalog's {@code deployments} with these patterns, as YAML. */
+  /** Returns a YAML {@code by: tag} rule for the catalog's {@code deployments}. */
   public static String rule(String repository, Collection<String> patterns) {
     String list = patterns.stream().map(TagFamily::quote).collect(Collectors.joining(", "));
     return "{by: tag, repository: %s, pattern: %s}"

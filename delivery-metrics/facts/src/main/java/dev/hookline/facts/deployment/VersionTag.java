@@ -44,7 +44,10 @@ public record VersionTag(String prefix, String version, String suffix) {
   private static final Pattern ONE_NUMBER =
       Pattern.compile("(?<=v)(?<![a-z]v)\\d+|(?<![a-z\\d])\\d+(?![a-z\\d])");
 
-  /** Python's short form of alpha and beta, as in 5.0b1 (PEP 440), or a milestone, as in 1.1-M1. */
+  /**
+   * Matches a short pre-release suffix: Python's alpha or beta, as in 5.0b1 (PEP 440), or a
+   * milestone, as in 1.1-M1.
+   */
   private static final Pattern SHORT_PRE_RELEASE = Pattern.compile("[ab]\\d+|[-.]?m\\d+");
 
   private static final Pattern WORD = Pattern.compile("[a-z]+");

@@ -19,8 +19,9 @@ import java.util.stream.Stream;
 
 /**
  * Implements the {@code by: workflow} rule, under which each successful attempt of a workflow run
- * is a deployment. A run without a successful attempt yields one deployment, for its last attempt.
- * Runs for pull requests are ignored.
+ * is a deployment. A run without a successful attempt yields one unsuccessful deployment, for its
+ * last attempt. If the rule names a job, the result of that job decides whether an attempt
+ * succeeded. Runs for pull requests are ignored.
  *
  * <p>The jobs of a GitLab child pipeline count as jobs of its parent. A child pipeline is a
  * deployment of its own only if the rule names the child but none of its ancestors.

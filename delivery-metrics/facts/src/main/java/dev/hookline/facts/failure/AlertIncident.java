@@ -22,9 +22,9 @@ import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An incident formed from the alerts of one service that overlap in time. It has the id of its
- * first alert. An ignored or non-production alert is not grouped with other alerts, so that its row
- * can show why it does not count.
+ * An incident formed from the overlapping alerts of one service. It has the id of its first alert.
+ * An ignored or non-production alert forms a separate incident, whose row shows why it does not
+ * count.
  */
 public final class AlertIncident {
 
@@ -54,11 +54,12 @@ public final class AlertIncident {
   }
 
   /**
-   * Groups alerts into incidents, skipping those whose severity does not count. The result does not
-   * depend on the order of the alerts.
+   * Groups alerts into incidents, skipping alerts whose severity the catalog does not count. The
+   * result does not depend on the order of the alerts.
    *
    * @param nextRollout returns when the given services next rolled out after the given time, or
-   *     {@link Instant#MAX}. An unresolved alert is assumed to end with that rollout.
+   *     {@link Instant#MAX}. An unresolved alert is assumed to end with that rollout, but after 24
+   *     hours at the latest.
    */
   public static List<AlertIncident> group(
       Collection<ServiceAlert> alerts,
@@ -115,7 +116,10 @@ public final class AlertIncident {
     return Collections.unmodifiableList(alerts);
   }
 
-  /** Converts this group to an incident candidate, which is resolved only if all its alerts are. */
+  /**
+   * Converts this incident to the form that all incident sources share. It is resolved only if all
+   * its alerts are.
+   */
   public IncidentCandidate candidate() {
     ServiceAlert first = alerts.get(0);
     return new IncidentCandidate(

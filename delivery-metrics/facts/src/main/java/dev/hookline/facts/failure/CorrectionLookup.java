@@ -22,8 +22,8 @@ public final class CorrectionLookup {
   private final Map<Rollout, Correction> verdicts = new HashMap<>();
 
   /**
-   * Indexes the corrections. The rollouts must have been built after {@link
-   * CorrectedDeployments#apply}.
+   * Indexes the corrections. The rollouts must have been built from deployments that were already
+   * corrected by {@link CorrectedDeployments#apply}.
    */
   public CorrectionLookup(
       List<Correction> corrections,
@@ -85,8 +85,8 @@ public final class CorrectionLookup {
   }
 
   /**
-   * Returns the cause that a correction names; null if the correction names no deployment, or a
-   * deployment that is in no rollout.
+   * Returns the rollout that a correction's {@code caused_by} blames for an incident; null if the
+   * correction names no deployment, or a deployment that is in no rollout.
    */
   @Nullable Cause causeIn(Correction correction) {
     Target target = deployments.targetOf(correction);

@@ -29,8 +29,9 @@ import java.util.stream.Stream;
 public final class HotfixFinder {
 
   /**
-   * The maximum time between a hotfix and its merge into a second branch. Teams reuse names such as
-   * "hotfix", so a later pull request with the same name is a different fix.
+   * The maximum time between a hotfix and its merge into a second branch. Teams reuse branch names
+   * and titles such as "hotfix", so after this time a pull request is the same fix only if it has
+   * the same head commit.
    */
   private static final Duration MAX_MERGE_BACK_DELAY = Duration.ofDays(7);
 
@@ -90,8 +91,8 @@ public final class HotfixFinder {
   }
 
   /**
-   * Returns whether a hotfix ships anything that was not live before. It may not if it is a
-   * promotion or a backport, which only carries other changes to another branch.
+   * Returns whether a hotfix ships anything that was not live before. A promotion or a backport
+   * only carries other changes to another branch, and those changes may already be live.
    */
   private boolean bringsNewWork(Change hotfix, Map<Change, DeploymentLink> links) {
     Rollout rollout = links.get(hotfix).rollout();

@@ -17,15 +17,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * Attributes each incident to the rollout that caused it. A correction in the catalog takes
  * precedence. Otherwise the cause is the deployment that the incident names, or else the last
- * rollout of the incident's services within the incident window.
+ * rollout of the incident's services before it began, provided that the rollout lies within the
+ * catalog's incident window.
  */
 public final class IncidentAttributor {
 
   /**
    * An incident's cause, or why it has none.
    *
-   * @param correction the reason given by the catalog correction that set the cause; null if there
-   *     is none
+   * @param correction the reason given by the catalog correction that set or removed the cause;
+   *     null if no correction did
    */
   private record Verdict(
       @Nullable Cause cause, @Nullable String whyNot, @Nullable String correction) {

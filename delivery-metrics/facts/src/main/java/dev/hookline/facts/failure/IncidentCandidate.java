@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param words its title, labels and Jira components, which are matched against the catalog's
  *     {@code incidents.external}
- * @param reworkUntil the time until which rollouts count as rework: when the incident was resolved,
- *     or else its assumed end; null if it has neither
+ * @param reworkUntil the end of the incident, up to which rollouts count as rework. For an
+ *     unresolved alert this is an assumed end, and for any other unresolved incident it is null.
  * @param namedDeployment the id of the deployment that the incident names as its cause; may be
  *     empty
  * @param whyNot why the incident cannot count against any deployment, such as "duplicate"; null if
@@ -72,8 +72,8 @@ public record IncidentCandidate(
   }
 
   /**
-   * Creates an incident from an on-call tool's incident, which must already have passed through
-   * {@link MergedIncidents#resolve}.
+   * Converts an incident from an on-call tool such as PagerDuty. Pass it through {@link
+   * MergedIncidents#resolve} first, so that a merged incident has the right end time.
    */
   public static IncidentCandidate of(Incident incident, Suspects suspects) {
     return new IncidentCandidate(

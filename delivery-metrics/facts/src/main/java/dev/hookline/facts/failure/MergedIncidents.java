@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Tracks incidents that were merged into other incidents in an on-call tool. A merged incident ends
- * when its target does, even if they belong to different services.
+ * Tracks incidents that were merged into other incidents in an on-call tool. If A was merged into
+ * B, A ends when B is resolved, even if they belong to different services.
  */
 public final class MergedIncidents {
 
@@ -26,7 +26,7 @@ public final class MergedIncidents {
     }
   }
 
-  /** Removes this version of an incident. */
+  /** Removes the given version of an incident, but keeps a newer version that was added since. */
   public void remove(Incident incident) {
     byId.remove(incident.id(), incident);
     byTargetId.getOrDefault(incident.mergedInto(), new HashSet<>()).remove(incident);

@@ -99,8 +99,8 @@ public final class OutcomeEvaluator {
 
   /**
    * Marks each rollout that ships a hotfix as rework. The preceding rollout is marked as failed if
-   * the hotfix followed it within {@code window}. A preceding rollback is not marked, because the
-   * hotfix repairs the rollout that was rolled back.
+   * the hotfix followed it within {@code window}. If the preceding rollout is a rollback, it is not
+   * marked, because the hotfix repairs the rollout that was rolled back.
    */
   private void addHotfixes(List<Rollout> rollouts, Set<Rollout> withHotfix, Duration window) {
     rework.addAll(withHotfix);
@@ -120,8 +120,8 @@ public final class OutcomeEvaluator {
   }
 
   /**
-   * Collects the failed rollouts. Each later rollout is marked as rework if it happened after a
-   * failure was noticed, and no later than the recovery from that failure.
+   * Collects the failed rollouts, and marks as rework the rollouts that happened between the
+   * detection of a failure and the recovery from it.
    */
   private void addRolloutsDuringFailures(List<Rollout> rollouts) {
     int[] openFailuresDelta = new int[rollouts.size() + 1];
@@ -190,8 +190,9 @@ public final class OutcomeEvaluator {
   }
 
   /**
-   * Returns when the last of a rollout's incidents ended. Without incidents, returns the time of
-   * the first success after the rollout's failure status.
+   * Returns when the last of a rollout's incidents ended. Without incidents, returns when the
+   * service first deployed successfully after the rollout's failure status. Returns {@code NEVER}
+   * if that has not happened yet.
    */
   private Instant resolvedAt(Rollout rollout, Function<IncidentCandidate, Instant> endOf) {
     return blame.incidentsOf(rollout).stream()

@@ -87,7 +87,7 @@ public record Suspects(
     return services.size() == 1 ? ofServices(services, directory) : AMBIGUOUS;
   }
 
-  /** Returns the catalog's services of a Jira project or a repository. */
+  /** Returns the names of the catalog services that belong to a Jira project or a repository. */
   private static List<String> listedFor(@Nullable Repository home, ServiceDirectory directory) {
     if (home == null || home.name().isEmpty()) {
       return List.of();

@@ -65,8 +65,8 @@ public final class BranchLog {
   }
 
   /**
-   * Returns whether a push may be missing around the given time, because the branch's next push
-   * does not start at the tip that is known for that time.
+   * Returns whether a push may be missing around the given time. That is the case if the branch's
+   * next push does not start at the commit where the previous push ended.
    */
   public boolean hasGap(String branch, Instant at) {
     return after(branch, at).limit(1).anyMatch(next -> !next.before().equals(tip(branch, at)));

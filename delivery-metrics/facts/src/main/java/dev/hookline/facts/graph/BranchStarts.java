@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Guesses which commit a branch was cut from. The push that creates a branch lists the new commits,
- * but not their parent.
+ * Guesses which commit a branch was cut from, because the push that creates a branch lists the new
+ * commits, but not their parent.
  *
  * <p>A branch is long-lived if it is the default branch or a release branch, or if pull requests
  * were merged into it. The guessed starting point of such a branch becomes an edge of the commit

@@ -98,8 +98,9 @@ public final class CloneObjects {
   }
 
   /**
-   * Returns the commits that are reachable from the default branch or a tag, oldest first, which
-   * leaves out those removed by a force push. If the tip is unknown, returns all commits.
+   * Returns the commits that are reachable from the default branch or a tag, oldest first. This
+   * leaves out commits that a force push removed. If the default branch's tip is unknown, returns
+   * all commits.
    */
   public Stream<Commit> reachable() {
     if (tip.isEmpty()) {
@@ -124,8 +125,8 @@ public final class CloneObjects {
   }
 
   /**
-   * Returns the default branch's tip from the last import. If the tip from an earlier import
-   * descends from that commit, the last clone was stale, and the earlier import's tip is returned.
+   * Picks the current tip of the default branch from the tips of all imports. The last import wins,
+   * unless its clone was stale, which shows in an earlier import's tip descending from its tip.
    */
   private String newestTip(List<String> tips) {
     Map<String, List<String>> children = new HashMap<>();

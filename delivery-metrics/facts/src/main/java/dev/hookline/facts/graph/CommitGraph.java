@@ -31,8 +31,9 @@ public final class CommitGraph {
   private static final int MIN_HASH_LENGTH = 7;
 
   /**
-   * The maximum number of commits that the cycle checks of one update may visit. Beyond it, no
-   * guessed edge that would need such a check is added across unreported pushes.
+   * Limits how many commits are visited per update to check whether guessed edges across unreported
+   * pushes would create a cycle. Once the limit is reached, edges that need this check are left
+   * out.
    */
   private static final long MAX_GAP_VISITS = 20_000_000;
 
@@ -71,13 +72,13 @@ public final class CommitGraph {
   }
 
   /**
-   * Returns the index of a commit, assigning one if the commit is unknown. Indexes never change.
+   * Returns the number that stands for a commit in bit sets and arrays. It is assigned on first
+   * use, and never changes.
    */
   public int indexOf(String sha) {
     return node(sha).index;
   }
 
-  /** Returns the hash of the commit with the given index. */
   public String hashOf(int index) {
     return hashes.get(index);
   }
@@ -143,8 +144,8 @@ public final class CommitGraph {
    * @param seen the commits visited by earlier calls, which are skipped
    * @param certain receives the {@link #indexOf indexes} of the commits that are reachable through
    *     certain edges
-   * @param guessed afterwards receives the {@link #indexOf indexes} of the commits that are
-   *     reachable only through a guessed edge
+   * @param guessed receives the indexes of the commits that are reachable only through a guessed
+   *     edge, after all certain commits were visited
    */
   public void visitNew(String sha, BitSet seen, IntConsumer certain, IntConsumer guessed) {
     Node start = known(sha);
@@ -219,8 +220,8 @@ public final class CommitGraph {
   }
 
   /**
-   * Finishes an update of the edges. It recomputes the topological {@link Ranks}, and decides again
-   * which gaps (unreported pushes) get a guessed edge.
+   * Finishes an update of the edges. It recomputes the topological {@link Ranks}, decides which
+   * gaps (unreported pushes) get a guessed edge, and invalidates the commits that changed.
    */
   private void complete() {
     if (changed.isEmpty()) {

@@ -30,8 +30,8 @@ record Edge(String sha, String contained, Basis basis, @Nullable Instant gapAt) 
     }
 
     /**
-     * Packs this constant and the {@link CommitGraph#indexOf index} of the edge's target commit
-     * into one {@code int}.
+     * Packs this basis and the {@link CommitGraph#indexOf index} of an edge's contained commit into
+     * one {@code int}.
      */
     int pack(int target) {
       return target << 2 | code;

@@ -30,7 +30,10 @@ final class EdgeBuilder {
    */
   private static final int MAX_IMPORTED_GAP = 1_000;
 
-  /** The maximum number of pushes to search backwards for the base of a series of force pushes. */
+  /**
+   * The maximum number of a branch's earlier pushes that are searched for the commit that a force
+   * push builds on.
+   */
   private static final int MAX_FORCE_PUSHES = 100;
 
   private final List<Edge> found = new ArrayList<>();
@@ -131,8 +134,8 @@ final class EdgeBuilder {
   }
 
   /**
-   * Returns whether a push looks like a rebase of the given commits: for each of them except
-   * merges, it has a new commit with the same subject.
+   * Returns whether a push looks like a rebase of the given commits, because it repeats all their
+   * subjects in new commits. Merge commits are ignored.
    */
   private boolean rebases(BranchPush push, List<Commit> commits) {
     Set<String> subjects =
@@ -205,10 +208,10 @@ final class EdgeBuilder {
   }
 
   /**
-   * Adds a guessed edge from each new commit of a push to the commit listed before it. If the push
-   * includes a merge, only the merge commits of pull requests get such edges, because the other
-   * commits come from another branch. Commits from a merge queue get them too, although an earlier
-   * push already listed them.
+   * Guesses that each new commit of a push contains the commit listed before it. If the push
+   * includes a merge, only the merge commits of pull requests are chained in this way, because the
+   * other commits come from another branch. Commits from a merge queue are chained even though they
+   * are not new.
    */
   private void guessOrder(BranchPush push, String start, Basis startBasis) {
     boolean hasMerge = hasMerge(push);
@@ -292,8 +295,8 @@ final class EdgeBuilder {
   }
 
   /**
-   * Records a gap of unreported pushes between two commits. If imported commits cover part of the
-   * gap, only the remaining part is recorded.
+   * Adds a guessed edge between two commits that are separated by unreported pushes. If imported
+   * commits fill part of that gap, the edge spans only the rest.
    */
   private void addGap(Instant at, String later, String earlier) {
     if (earlier.isEmpty() || later.isEmpty() || later.equals(earlier)) {
@@ -311,8 +314,9 @@ final class EdgeBuilder {
   }
 
   /**
-   * Adds guessed edges where the history of a shallow clone ends. If the clone is older than the
-   * first reported push to the default branch, also adds one from that push to the clone's tip.
+   * Connects an imported clone to the rest of the history with guessed edges. One leads from each
+   * place where a shallow clone ends to the tip of an earlier import. Another leads from the first
+   * reported push to the default branch to the clone's tip, if that tip is older.
    */
   private void addClone(CloneObjects git, String defaultBranch) {
     git.gaps().forEach((sha, earlierTip) -> guess(sha, earlierTip, Basis.ORDER));

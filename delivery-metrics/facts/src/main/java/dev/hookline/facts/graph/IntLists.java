@@ -4,9 +4,9 @@ import java.util.Arrays;
 import java.util.function.IntConsumer;
 
 /**
- * Maps each commit index to a list of ints, stored as linked lists in primitive arrays. Every
- * service of a monorepo walks the whole commit graph, which would be slow with one object per
- * entry.
+ * Maps each commit index to a list of ints, such as the commit's edges. The lists are linked lists
+ * in primitive arrays, because every service of a monorepo walks the whole commit graph, which
+ * would be slow with one object per entry.
  */
 public final class IntLists {
   /** The entry that ends each list. */

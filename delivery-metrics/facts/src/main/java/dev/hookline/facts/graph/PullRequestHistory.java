@@ -45,8 +45,8 @@ public record PullRequestHistory(
   }
 
   /**
-   * Returns the branch name under which an import reports the commits of a pull request from a
-   * fork.
+   * Returns the branch name, such as {@code pull/12/head}, that an import uses for the commits of a
+   * pull request from a fork.
    */
   public static String forkBranch(long number) {
     return "pull/" + number + "/head";

@@ -12,8 +12,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Looks up the pull requests of a repository by commit or base branch. Merged pull requests are
- * returned in the order of their merges.
+ * Looks up the pull requests of a repository by commit or base branch. {@link #mergedInto} and
+ * {@link #mergedAs} return them in the order of their merges.
  */
 public final class PullRequestIndex {
   static final Comparator<PullRequestChange> STATE_ORDER =

@@ -50,8 +50,8 @@ public final class PushLog {
 
   /**
    * Returns the time of the first reported push to the default branch; {@link Instant#MAX} if there
-   * is none. Only pushes show when reporting began, because other events can concern old objects,
-   * such as a new label on an old pull request.
+   * is none. It shows when the provider's webhooks began to arrive. Other events do not, because
+   * they can concern old objects, such as a new label on an old pull request.
    */
   public Instant firstPushAt() {
     BranchPush first = byIsOnDefaultBranch.first(true);

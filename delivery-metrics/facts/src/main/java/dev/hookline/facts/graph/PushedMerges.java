@@ -117,8 +117,8 @@ final class PushedMerges {
   }
 
   /**
-   * Returns whether a commit belongs to a different pull request, as its merge commit or as a
-   * commit of its branch. Such a commit only mentions this pull request's number.
+   * Returns whether a commit that mentions a pull request's number belongs to a different pull
+   * request, as its merge commit or as a commit of its branch.
    */
   private boolean isOfOtherRequest(Commit commit, PullRequest request) {
     String firstBranch = log.listing(commit.sha()).get(0).branch();

@@ -26,8 +26,9 @@ import org.jspecify.annotations.Nullable;
  * having the same authors and subjects as the merge request's commits, and by being pushed to the
  * base branch around the time of the merge. The last copy is the merge commit.
  *
- * <p>Pushes to a fork are not reported, so its commits cannot be matched. In that case, the merge
- * is guessed to be the push closest in time that belongs to no other merge.
+ * <p>A merge request from a fork cannot be matched in this way, because pushes to forks are not
+ * reported. Its merge commit is guessed from the push to the base branch that is closest in time
+ * and belongs to no other merge.
  */
 final class RebasedMerges {
 
@@ -52,7 +53,10 @@ final class RebasedMerges {
   private final PushLog log;
   private final Map<Key, NavigableMap<Instant, Commit>> unclaimed = new HashMap<>();
 
-  /** The new tip of each push to the base branch that is not matched to a merge yet, by time. */
+  /**
+   * The pushes to the base branch that are not matched to a merge yet. Maps the time of each push
+   * to the branch's new tip.
+   */
   private final NavigableMap<Instant, String> unclaimedPushes = new TreeMap<>();
 
   private RebasedMerges(Indexes indexes) {
@@ -75,9 +79,10 @@ final class RebasedMerges {
   }
 
   /**
-   * Finds the real merge commits for a batch of merges into one branch. The merges of a batch are
-   * so close in time that the same rebased commits could match several of them. To handle each
-   * batch once, it returns nothing unless {@code first} is the batch's first merge.
+   * Finds the real merge commits for the batch of merges that starts with {@code first}. A batch
+   * consists of merges into one branch that are so close in time that the same rebased commits
+   * could match several of them. Returns nothing if {@code first} does not start a batch, so that
+   * each batch is handled once.
    */
   private List<PullRequestHistory> resolveFrom(PullRequestHistory first) {
     String base = first.latest().baseRef();
@@ -147,8 +152,8 @@ final class RebasedMerges {
   }
 
   /**
-   * Collects the commits and pushes on the base branch in a time range that may be the result of a
-   * rebase.
+   * Collects the candidates for rebased merges: the pushes to the base branch in a time range, and
+   * their commits. Pushes that end at a known merge commit are skipped.
    */
   private void readBase(String branch, Instant from, Instant until) {
     Stream<BranchPush> pushes =

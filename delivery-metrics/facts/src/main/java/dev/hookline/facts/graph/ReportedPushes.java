@@ -47,8 +47,9 @@ final class ReportedPushes {
   }
 
   /**
-   * Returns all pushes with the timestamp of {@code first}, in order. To handle each timestamp
-   * once, it returns nothing unless {@code first} is the first push with that timestamp.
+   * Returns the pushes that have the same timestamp as {@code first}, in order and without
+   * duplicates. Only the first push of each timestamp gets a result, so that no push is returned
+   * twice.
    */
   private List<BranchPush> allAtTimeOf(Push first) {
     if (!byTime.isFirst(first.pushedAt(), first)) {
@@ -100,8 +101,8 @@ final class ReportedPushes {
   }
 
   /**
-   * Orders pushes with the same timestamp, so that each push follows the one whose {@code after} is
-   * its {@code before}.
+   * Orders pushes with the same timestamp by their commits: a push that moved a branch from A to B
+   * comes before the push that moved it from B to C.
    */
   private static List<BranchPush> inOrder(Map<Key, BranchPush> pushes) {
     Map<Key, Integer> depths = new HashMap<>();

@@ -86,7 +86,10 @@ public final class RepositoryObjects {
     return source;
   }
 
-  /** Returns the provider's id of the repository; 0 for the unknown repository. */
+  /**
+   * Returns the provider's id of the repository; 0 if this is a placeholder for objects whose
+   * repository is unknown.
+   */
   public long id() {
     return id;
   }

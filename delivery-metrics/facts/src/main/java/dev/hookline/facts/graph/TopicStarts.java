@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Traces a commit back to the start of its topic branch. Results are cached and never invalidated,
- * so an instance must be discarded together with whatever was computed from it.
+ * so create a new instance after the history has changed.
  */
 public final class TopicStarts {
   private final History history;
@@ -38,9 +38,9 @@ public final class TopicStarts {
   }
 
   /**
-   * Follows the chain of pushes back through their {@code before} commits to the push that created
-   * or rewrote the topic branch. Returns nothing if the chain reaches a commit with known
-   * ancestors.
+   * Finds where a topic branch starts, by walking back from one of its pushes to the push that
+   * created or force-pushed it. Returns nothing if the walk first reaches a commit whose ancestors
+   * are known.
    */
   private Optional<UnknownStart> ofPush(BranchPush last) {
     List<BranchPush> chain = new ArrayList<>();
@@ -73,9 +73,9 @@ public final class TopicStarts {
   }
 
   /**
-   * Finds where a commit's topic branch starts through a pull request that had the commit as its
-   * head, or returns null. This covers lost push events, and forks, whose pushes are never
-   * reported.
+   * Finds where a commit's topic branch starts when no push of it was reported, because the event
+   * was lost or the branch is in a fork. Uses a pull request that had the commit as its head, and
+   * returns null if there is none.
    */
   private @Nullable UnknownStart ofHeadWithoutPush(String sha) {
     Commit head = log.commit(sha);

@@ -75,7 +75,7 @@ public final class Dataflow {
 
   /**
    * Returns the value cached under {@code name}, calling {@code declare} to create it on first use.
-   * This keeps a relation from being set up again in every update.
+   * Code that runs in every update uses this to create its relations only once.
    */
   @SuppressWarnings("unchecked")
   public <V> V declareOnce(Object name, Supplier<V> declare) {
@@ -104,7 +104,7 @@ public final class Dataflow {
   /**
    * Starts an update, and propagates the changes of the inputs through all steps.
    *
-   * @param changedNames the names whose lookup results have changed since the last update
+   * @param changedNames the {@link NameIndex} entries that have changed since the last update
    */
   public void refresh(Lookups changedNames) {
     changed = changedNames;
@@ -127,7 +127,10 @@ public final class Dataflow {
     return changed;
   }
 
-  /** Runs a rule, and returns the keys and names that it read. Calls must not be nested. */
+  /**
+   * Runs a rule, and returns the keys that it read, including its lookups in a {@link NameIndex}.
+   * Calls must not be nested.
+   */
   public Lookups record(Runnable rule) {
     IntStream.Builder keys = IntStream.builder();
     reads = keys;

@@ -11,10 +11,9 @@ import java.util.stream.Stream;
  * Applies a function (a rule) to each item of a relation, and reruns the function when something
  * that it read changes.
  *
- * <p>Reads are recorded per chunk of items, and a chunk is rerun as a whole, because recording them
- * per item would need much more memory. The first chunks hold only one item each. Small tests
- * therefore detect an unrecorded read, which the rerun of another item in the same chunk would
- * hide.
+ * <p>To save memory, reads are recorded per chunk of items, and a chunk is rerun as a whole. Such a
+ * rerun can hide a bug in which a read is not recorded, so the first chunks hold only one item
+ * each, which lets tests with little data catch it.
  *
  * @param <R> a result of the rule
  * @param <K> what is stored for a result, such as the result itself or an action that retracts it

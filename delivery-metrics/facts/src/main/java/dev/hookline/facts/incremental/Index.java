@@ -14,9 +14,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Maps keys to sorted lists of a relation's values, and records each lookup in the dataflow. The
- * index is built on first use. No method exposes a position or a live view, because reads through
- * those could not be tracked.
+ * Maps keys to sorted lists of a relation's values. Each lookup is recorded in the {@link
+ * Dataflow}, so that a rule is rerun when the values that it read change. The index is built on
+ * first use.
  *
  * <p>A rule that calls {@link #get} depends on the key's whole list. A rule that reads a stream
  * depends only on the part that it consumes, so prefer streams for keys with many values, such as

@@ -10,9 +10,10 @@ import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An organisation-wide map from names to values that records each read, including misses, in the
- * current thread's {@link Lookups}. This shows which facts must be recomputed when a name changes.
- * The map is filled once, and is then safe to share between threads.
+ * An organisation-wide map from names, such as logins, to values. Each read, even of a missing
+ * name, is recorded in the current thread's {@link Lookups}, so that facts can be recomputed when
+ * an entry that they used changes. The map is filled once, and is then safe to share between
+ * threads.
  */
 public final class NameIndex<V> {
   private final Map<String, V> values = new HashMap<>();

@@ -117,7 +117,7 @@ public final class Relation<T> {
 
   /**
    * Builds an index to which each item contributes any number of entries. The value of an entry
-   * must be the item or a part of it.
+   * must be the item or an object that the item holds, because entries are removed by identity.
    */
   public <K, V> Index<K, V> indexEach(
       BiConsumer<T, BiConsumer<K, V>> entriesOf, Comparator<? super V> order) {

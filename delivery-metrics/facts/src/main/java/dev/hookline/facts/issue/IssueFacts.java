@@ -126,9 +126,9 @@ public record IssueFacts(List<IssueFact> issues, List<IssueTransitionFact> trans
   }
 
   /**
-   * Returns an issue's status and resolution at its creation, as far as they are known, by field
-   * name. The status defaults to {@code open}, which is how an issue starts on a git host such as
-   * GitHub.
+   * Returns the values that an issue's {@code status} and {@code resolution} fields had at its
+   * creation, keyed by field name. If no event reports them, the map has only the status {@code
+   * open}, which is how an issue starts on a git host such as GitHub.
    */
   private static Map<String, Stay> firstStays(Issue issue, List<IssueTransition> transitions) {
     Map<String, Stay> stays = new HashMap<>(Map.of("status", new Stay("open", issue.createdAt())));

@@ -40,7 +40,7 @@ record Resolution(Issue issue, List<IssueTransitionFact> history) {
     return hasResolution && !CATEGORIES.contains(issue.category()) ? DONE : issue.category();
   }
 
-  /** Returns when the issue was resolved last; null if it is open, or the time is unknown. */
+  /** Returns when the issue was last resolved; null if it is open, or the time is unknown. */
   @Nullable Instant resolvedAt() {
     if (!category().equals(DONE)) {
       return null;

@@ -14,8 +14,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Maps each status of a project to its category: {@code new}, {@code indeterminate} (in progress)
- * or {@code done}. An event includes only the category of the new status, so the map is collected
- * from all issues. This is the only way in which one issue's facts depend on other issues.
+ * or {@code done}. A transition reports the category of its new status but not of its old one, so
+ * the map is collected from the transitions of all issues. This is the only way in which one
+ * issue's facts depend on other issues.
  */
 public record StatusCategories(Map<String, String> byStatus) {
 

@@ -53,9 +53,8 @@ public final class People {
   private final NameIndex<List<Membership>> membershipsByPerson = new NameIndex<>("memberships");
 
   /**
-   * The {@link Identity} behind each login. Change detection compares only the login, the kind and
-   * the team memberships, because no fact shows which person is behind a login. So nothing is
-   * recomputed if a login moves to an account that is equal in these.
+   * The {@link Identity} behind each login. Facts use only its login, kind and team memberships, so
+   * a change of its {@code person} alone causes no recomputation.
    */
   private final NameIndex<Identity> byLogin =
       new NameIndex<>(
@@ -156,9 +155,8 @@ public final class People {
   }
 
   /**
-   * Returns whether {@code account} has the newest known login and kind of its account, and no
-   * other account has taken over that login. Receiving the same object again would then change
-   * nothing.
+   * Returns whether an {@link Account} object is up to date: its login and kind are the newest
+   * known for its account id, and no other account has taken over the login.
    */
   public boolean isCurrent(Account account) {
     Account newest = newestAccounts.get(idOf(account));
@@ -170,8 +168,8 @@ public final class People {
   }
 
   /**
-   * Returns the indexes behind all lookups. Comparing them with those of an earlier instance shows
-   * which accounts and people have changed.
+   * Returns the indexes of account ids, logins and memberships. Comparing them with those of an
+   * earlier instance shows which accounts and people have changed.
    */
   public List<NameIndex<?>> indexes() {
     return List.of(byId, byLogin, membershipsByPerson);
@@ -188,8 +186,8 @@ public final class People {
   }
 
   /**
-   * Returns the people that an entry in a catalog team's member list stands for. The entry is a
-   * person's name or an account. A login that is no longer in use stands for everyone who had it.
+   * Resolves a team member that the catalog lists, by name or by account, to people. This is
+   * usually one person, but a login that is no longer in use resolves to everyone who had it.
    */
   List<String> personsOf(String member) {
     int colon = member.indexOf(':');

@@ -9,12 +9,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The lead time of a change and its phases, in seconds. A phase is null if it has not ended yet or
- * was not observed. Phases are cut off at the deployment, are never negative, and add up to the
- * total.
+ * was not observed. The phases are never negative and add up to the total, so if a change is
+ * deployed before its merge, they end at the deployment.
  *
- * @param codingSeconds before the merge, while the change was not ready for review
- * @param pickupSeconds while the change was ready, until the first review or else the merge
- * @param reviewSeconds while the change was ready, from the first review to the merge
+ * @param codingSeconds the time from the first commit to the merge in which the change was not
+ *     ready for review
+ * @param pickupSeconds the wait for the first review, or for the merge if nobody reviewed; excludes
+ *     time as a draft
+ * @param reviewSeconds from the first review to the merge; excludes time as a draft
  * @param deploySeconds from the merge to the deployment
  * @param leadSeconds the total, from the first commit to the deployment
  */
@@ -34,8 +36,8 @@ public record LeadTime(
   }
 
   /**
-   * Returns the lead time of a direct commit, which has no review phases. A commit from an imported
-   * clone has no phases at all, because git does not record when a commit was pushed.
+   * Returns the lead time of a direct commit, whose review phases are 0. For a commit from an
+   * imported clone, all phases are null, because git does not record when a commit was pushed.
    */
   public static LeadTime ofCommit(Change change, @Nullable Instant deployedAt) {
     Instant pushedAt = change.mergedAt();

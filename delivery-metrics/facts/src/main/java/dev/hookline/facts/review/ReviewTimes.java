@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * The times and the number of a pull request's reviews, counting only those by humans other than
  * the author, up to the merge or close.
  *
- * @param firstReviewAt the first review or comment while the pull request was ready
+ * @param firstReviewAt the first review or comment while the pull request was ready for review
  * @param reviews the number of reviews, without comments
  */
 public record ReviewTimes(
@@ -20,8 +20,9 @@ public record ReviewTimes(
 
   /**
    * Returns whether a review counts for the metrics. It must not be deleted, and the reviewer must
-   * be a human other than the author. A reviewer whom the provider marks as outside the
-   * organisation counts only as a member of a known team.
+   * be a human other than the author. If the provider marks the reviewer as outside the
+   * organisation, the review counts only if the reviewer is in one of its teams, or joins one
+   * later.
    */
   public static boolean counts(Review review, People people) {
     if (review.deleted()
@@ -41,8 +42,8 @@ public record ReviewTimes(
   }
 
   /**
-   * Computes the review times of a pull request, using only the reviews that {@link #counts count}
-   * for the metrics.
+   * Computes the review times of a pull request. The caller must pass only reviews that {@link
+   * #counts count} for the metrics.
    */
   public static ReviewTimes of(PullRequestHistory request, List<Review> reviews, People people) {
     ReadyTime ready = new ReadyTime(request);

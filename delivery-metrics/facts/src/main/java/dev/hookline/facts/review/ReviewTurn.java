@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * reviewer has requested changes.
  *
  * @param nextActor {@code author} or {@code reviewers}; null if the pull request waits for nobody
- * @param waitingSince when that turn began
+ * @param waitingSince when the current turn began
  * @param lastActivityAt the last update, review or comment
  * @param requestedReviewerLogins the requested reviewers who have not reviewed since the request
  * @param knowsRequests false if no event lists the requested reviewers and teams
@@ -101,9 +101,9 @@ public record ReviewTurn(
   }
 
   /**
-   * Returns the time of the first review request or request for changes, or null. If the event that
-   * opened a pull request was missed, an approval may have been missed too, so only these events
-   * prove that the pull request is still waiting.
+   * Returns the time of the first review request or request for changes, or null. This is needed if
+   * Hookline missed the opening of a pull request: it may then have missed an approval too, so it
+   * treats the pull request as waiting only from this time on.
    */
   private static @Nullable Instant firstSignOfWaiting(
       PullRequestHistory request, List<Review> reviews, People people) {

@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
  * @param authorLogin newest login of the author; null if unknown
  * @param authorKind {@code human}, {@code bot} or {@code agent} (a coding agent such as Copilot)
  * @param teams the one team that the change counts for, or none
- * @param assistant AI assistant that a commit message or the pull request names; null if there is
- *     none, or the author is not human
+ * @param assistant AI assistant that is named in a commit message or the pull request; null if
+ *     there is none, or the author is not human
  */
 public record Authorship(
     @Nullable String authorLogin,

@@ -52,9 +52,10 @@ public record ChangeFact(
    *
    * @param deploymentKeys for each of its services, the first deployment that contains it
    * @param liveServices services that run it now
-   * @param pendingServices its services that deploy its branch, but have not deployed it yet
+   * @param pendingServices services that have yet to deploy it; empty if it is reverted or its
+   *     repository is archived
    * @param isLive whether a service runs it now
-   * @param isCertainlyLive whether it is live, and this is not a guess for any of those services
+   * @param isCertainlyLive whether it is live, and none of the {@code liveServices} is a guess
    * @param revertedAt when its revert was merged; null if it has no revert, or the revert was
    *     reverted too
    * @param revertedBy {@code change_key} of that revert

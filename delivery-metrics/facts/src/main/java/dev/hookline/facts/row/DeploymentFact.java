@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A deployment and its outcome: a row of {@code fact_deployments}.
  *
- * @param service service, as in the catalog; otherwise the name of the repository
+ * @param service name of the service in the catalog, or else of the repository
  * @param deploymentId the provider's id of the deployment, workflow run or release
  * @param sha deployed commit; null if unknown
  * @param isShaGuessed whether that commit is only assumed, because a rollback workflow does not
@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param isRepositoryGuessed whether the repository was inferred from the reported commit hash
  * @param counted whether the deployment counts for the DORA metrics
  * @param whyNot the reason if it does not
- * @param correction reason of the catalog's correction of the deployment or its rollout; null if
- *     there is none
+ * @param correction the reason given in the catalog for manually correcting the deployment or its
+ *     rollout; null if there is no correction
  */
 public record DeploymentFact(
     String org,
@@ -62,7 +62,7 @@ public record DeploymentFact(
    * What the provider reported about a deployment.
    *
    * @param state last state, such as {@code success} or {@code failure}; never {@code inactive}
-   * @param succeededAt when it succeeded first; null if it did not
+   * @param succeededAt when it first succeeded; null if it did not
    * @param lastFailedAt when it last reported the state {@code failure} or {@code error}; null if
    *     it did not
    */

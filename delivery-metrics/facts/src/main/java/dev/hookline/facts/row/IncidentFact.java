@@ -8,12 +8,13 @@ import org.jspecify.annotations.Nullable;
  * An incident with the deployment that caused it: a row of {@code fact_incidents}.
  *
  * @param services services that the incident may be about
- * @param service service of the deployment that caused the incident, or else its only service
+ * @param service service of the deployment that caused the incident, or else the only entry of
+ *     {@code services}
  * @param resolvedAt null while the incident is open
  * @param counted whether the incident counts as the failure of a deployment
  * @param whyNot the reason if it does not
- * @param correction reason of the catalog's correction that decided its cause; null if there is
- *     none
+ * @param correction the reason given in the catalog for manually correcting the incident's cause;
+ *     null if there is no correction
  */
 public record IncidentFact(
     String org,

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param source provider, such as github or jira
  * @param issueKey such as acme/shop#12 or SHOP-12
  * @param id the provider's id, as in the {@code entity_id} of events
- * @param repoId GitHub: repository; Jira: project
+ * @param repoId id of the GitHub repository or the Jira project
  * @param project GitHub: newest name of the repository; Jira: project key
  * @param type such as Bug; null if it has none
  * @param isBug whether its type or a label is in the catalog's {@code issues.bugs}
@@ -23,9 +23,10 @@ import org.jspecify.annotations.Nullable;
  * @param category category of the status: {@code new}, {@code indeterminate} (in progress) or
  *     {@code done}
  * @param dueAt when it is due; GitHub: due date of its milestone
- * @param resolvedAt when it was resolved last; null while it is open
+ * @param resolvedAt when it was last resolved; null while it is open, or if the time is unknown
  * @param reopenCount how often it was reopened
- * @param leadSeconds from its creation to its last resolution
+ * @param leadSeconds from its creation to its last resolution; null if it is open, or {@code
+ *     whyNot} is set
  * @param cycleSeconds total time in progress, until its last resolution; null if it has no lead
  *     time, was never in progress, or that time is not known
  * @param assigneeId account that it is assigned to; null if there is none

@@ -78,7 +78,7 @@ public record PullRequestFact(
   /**
    * The reviews of a pull request by humans other than its author, up to its merge or close.
    *
-   * @param readyAt when it was ready for review first; null if it never was, or that is unknown
+   * @param readyAt when it first became ready for review; null if it never did, or that is unknown
    * @param firstReviewAt first review or comment while it was ready
    * @param approvedAt first approval
    * @param reviews number of reviews, without comments

@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * A review by a human: a row of {@code fact_reviews}.
+ * A review of a pull request by a human other than its author: a row of {@code fact_reviews}.
  *
  * @param source provider, such as github
  * @param repoId repository

@@ -4,8 +4,8 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A CI job that has started or ended: a row of {@code fact_workflow_jobs}. There are many such
- * rows, so the branch, the commit and the event are only in the {@link WorkflowRunFact}.
+ * A CI job that has started or ended: a row of {@code fact_workflow_jobs}. To save space, its
+ * branch, commit and triggering event are stored only in the {@link WorkflowRunFact} of its run.
  *
  * @param source provider, such as github
  * @param repoId repository

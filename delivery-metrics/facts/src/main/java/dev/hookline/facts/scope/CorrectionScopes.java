@@ -34,10 +34,10 @@ import java.util.stream.Stream;
 /**
  * Resolves the catalog's corrections across all {@link ScopeRouter scopes} of an organisation.
  *
- * <p>A single scope cannot detect that a name is ambiguous, for example when two repositories both
- * have a tag v1.2.0, so this class drops corrections whose name occurs in several scopes. If a
- * correction attributes an incident to a deployment in another scope, this class moves the incident
- * to that scope.
+ * <p>A correction names an incident or a deployment, and the name can be ambiguous, as when two
+ * repositories both have a tag v1.2.0. A single scope cannot detect that, so this class drops such
+ * corrections. If a correction attributes an incident to a deployment in another scope, this class
+ * moves the incident to that scope.
  */
 final class CorrectionScopes {
 
@@ -83,7 +83,10 @@ final class CorrectionScopes {
     return correctedScope != null ? correctedScope : homeOf(object, directory);
   }
 
-  /** Maps each incident whose cause a correction names to the scope of that deployment. */
+  /**
+   * Returns the incidents that a correction attributes to a deployment, each with the scope of that
+   * deployment.
+   */
   Map<ModelObject, String> moves() {
     return correctedScopes;
   }

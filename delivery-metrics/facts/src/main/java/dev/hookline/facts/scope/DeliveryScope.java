@@ -75,7 +75,8 @@ public final class DeliveryScope {
    * Updates the facts incrementally, by taking over the {@link DeliveryComputation} of an earlier
    * snapshot of this scope. Call {@link ScopeRouter#recordLookups} afterwards.
    *
-   * @return false if {@link #compute} is needed
+   * @return false if an incremental update is not possible, so the caller must call {@link
+   *     #compute}
    */
   public boolean update(DeliveryScope earlier, List<ModelObject> removed, List<ModelObject> added) {
     DeliveryComputation taken = Objects.requireNonNull(earlier.computation);

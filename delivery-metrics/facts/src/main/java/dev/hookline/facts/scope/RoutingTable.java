@@ -101,8 +101,8 @@ final class RoutingTable {
   }
 
   /**
-   * Returns the scopes that have objects before corrections are applied, and the scopes that a
-   * correction moves an incident to.
+   * Returns the scopes that have objects in this table, either before or after corrections move
+   * incidents between scopes.
    */
   Set<String> scopes() {
     Set<String> scopes = new HashSet<>(groupsByScope.keySet());
@@ -137,9 +137,9 @@ final class RoutingTable {
   }
 
   /**
-   * Maps each object that a correction moves to its new scope. A correction names only the first
-   * alert of an incident. If such an incident enters or leaves the given scope, all its alerts are
-   * included.
+   * Returns the new scope of each object that a correction moves. Several alerts can form one
+   * incident, and a correction names only the first, so the others move with it. Alerts are
+   * included only if they move into or out of {@code scope}.
    */
   private Map<ModelObject, String> movesAffecting(String scope) {
     Map<ModelObject, String> moves = new HashMap<>(corrections.moves());

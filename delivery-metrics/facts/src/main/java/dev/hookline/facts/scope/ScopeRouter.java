@@ -27,11 +27,11 @@ import org.jspecify.annotations.Nullable;
  * Splits an organisation into scopes, whose facts are computed independently, and finds the scopes
  * that changed objects affect. A new catalog needs a new router. Thread-safe.
  *
- * <p>A scope consists of a repository, its imported clones, and any repositories tied to it by
- * GitOps, by a shared Jira project, or by a service whose reported deployments name both. It is
- * named after the key of one of its repositories, such as {@code github:12}. Each incident and
- * deployment report belongs to one scope; those that match no repository belong to the scope with
- * the empty name.
+ * <p>A scope consists of a repository and its imported clones. Repositories share a scope if they
+ * are linked by GitOps, by a Jira project, or by one service that reports deployments from each of
+ * them. A scope is named after the key of one of its repositories, such as {@code github:12}. Each
+ * incident and deployment report belongs to one scope; those that match no repository belong to the
+ * scope with the empty name.
  *
  * <p>A scope also depends on the accounts, repositories and services that its computation looked
  * up. These can change during the computation, so the caller must recompute a changed scope until
@@ -199,9 +199,10 @@ public final class ScopeRouter {
   }
 
   /**
-   * Returns whether the new objects repeat the old ones with at most a higher version, as they do
-   * for nearly every event. Each object must also currently own its login or repository name,
-   * because otherwise its higher version could take that name from another object.
+   * Returns whether the new accounts or repositories are the old ones with at most a higher
+   * version, so that nothing needs to be rebuilt. This is the case for nearly every event. Returns
+   * false if another object now has the login or name of one of them, because the higher version
+   * could take the name back.
    */
   private static <T extends ModelObject> boolean areRepeated(
       List<T> oldObjects, List<T> newObjects, Function<T, List<?>> fields, Predicate<T> hasName) {

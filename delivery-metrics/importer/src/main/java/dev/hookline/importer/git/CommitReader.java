@@ -33,8 +33,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads commits directly from a repository's object database. JGit's {@code RevWalk} is not used,
- * because it hides the parents of a shallow clone's oldest commits. Hookline would then keep them
- * as root commits even after the clone was deepened.
+ * because it hides the parents of a shallow clone's oldest commits. Hookline would then keep those
+ * commits as root commits even after the clone was deepened.
  */
 final class CommitReader implements AutoCloseable {
 
@@ -120,8 +120,9 @@ final class CommitReader implements AutoCloseable {
   }
 
   /**
-   * Returns the commit time. If that is implausible, returns the time of the nearest first-parent
-   * ancestor with a plausible one, or the epoch if there is no such ancestor.
+   * Returns the committer's time, or the author's time if the committer's is implausible. If both
+   * are, it returns the nearest plausible time among the first-parent ancestors, or the epoch if it
+   * finds none.
    */
   private Instant committedAt(RevCommit commit) throws IOException {
     RevCommit current = commit;

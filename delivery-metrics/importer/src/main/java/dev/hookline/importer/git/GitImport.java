@@ -28,8 +28,8 @@ import org.eclipse.jgit.lib.ObjectId;
 public final class GitImport {
 
   /**
-   * Maximum size of an event's body. Hookline still stores a payload of this size, and it fits into
-   * the lowest allowed {@code kafka.maxRecordSize}.
+   * Maximum size of an event's body. It is small enough for Hookline to store the payload, and for
+   * the event to fit into the lowest allowed {@code kafka.maxRecordSize}.
    */
   private static final int MAX_BODY_BYTES = 890 * 1024;
 
@@ -63,7 +63,7 @@ public final class GitImport {
   /**
    * The numbers of commits and tags in the clone, and how many of them were sent.
    *
-   * @param tagTimes the time of each tag, by name /
+   * @param tagTimes the time of each tag, by name
    */
   public record Result(
       int commits,
@@ -110,9 +110,9 @@ public final class GitImport {
   /**
    * Sends the missing commits, and returns their number.
    *
-   * <p>An import without access to ClickHouse sends all commits again, and the Flink job drops such
-   * duplicates only for 7 days. Each event therefore contains the week number, which gives it a new
-   * id every week.
+   * <p>Each event contains the week number, so that its id, a hash of the body, is never reused
+   * after the Flink job's 7 days of deduplication have passed. This matters for an import without
+   * access to ClickHouse, which sends all commits again.
    */
   private int sendCommits(
       CommitReader reader,

@@ -13,7 +13,8 @@ import java.util.regex.Pattern;
  * Identifies a repository that is imported from a clone.
  *
  * @param id a positive number that is the same for every form of the repository's URL
- * @param name the path of the URL, such as {@code acme/shop}
+ * @param name the path of the URL, such as {@code acme/shop}, or the directory's name if the clone
+ *     has no remote URL
  */
 public record RepositoryIdentity(long id, String name) {
 

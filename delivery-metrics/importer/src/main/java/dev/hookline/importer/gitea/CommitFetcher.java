@@ -26,8 +26,8 @@ import java.util.function.Consumer;
 
 /**
  * Completes Gitea's push webhooks. For each push whose commit list is truncated, or that looks like
- * a force push, it fetches all commits with their parents and sends them to the gateway as one
- * event.
+ * a force push, it fetches the push's commits with their parent hashes and sends them to the
+ * gateway as one event.
  *
  * <p>The stored event is the only persistent state. After a crash, a push whose event is not stored
  * yet is fetched again and sent under the same event id.

@@ -17,7 +17,7 @@ import java.util.Set;
 
 /**
  * An in-memory copy of Gitea's pushes of the last 7 days, with the commits that they list. The
- * ClickHouse tables are not sorted by time, so querying these days at each poll would read the
+ * ClickHouse tables are not sorted by time, so querying the last 7 days at each poll would read the
  * whole history.
  */
 final class RecentPushes {
@@ -82,9 +82,8 @@ final class RecentPushes {
   }
 
   /**
-   * Returns the tip of the default branch at the time of a push, taken from the last earlier push
-   * to that branch, or else from the first later one. Returns empty if there is no such recent
-   * push.
+   * Returns the commit that was the default branch's tip at the time of the given push. It is
+   * derived from the recent pushes to the default branch, and is empty if they do not show it.
    */
   Optional<String> defaultTipAt(GiteaPush push) {
     List<GiteaPush> toDefaultBranch =

@@ -20,9 +20,10 @@ record GuessedDeployment(long repoId, String repoName, String sha, Instant since
       EventKey.PREFIX + GitHubCommitParents.EVENT_TYPE + ":";
 
   /**
-   * Finds two kinds of guesses: changes that are linked to a deployment only by time, and deployed
-   * topic branches, which are assumed to start at the commit that was live. A branch does not count
-   * as a topic branch if it has over 100 commits or is the base of a pull request.
+   * Selects the deployed commits whose ancestors still have to be fetched. Such a commit either has
+   * changes that are linked to its deployment only by time, or is on a topic branch whose starting
+   * point Hookline had to guess. A branch does not count as a topic branch if it has over 100
+   * commits or is the base of a pull request.
    */
   private static final String NOT_FETCHED =
       """
@@ -88,7 +89,9 @@ record GuessedDeployment(long repoId, String repoName, String sha, Instant since
         GuessedDeployment.class);
   }
 
-  /** Returns a key that identifies the commit across repositories. */
+  /**
+   * Returns a key for the repository and commit, because a commit can be in several repositories.
+   */
   String key() {
     return repoId + ":" + sha;
   }

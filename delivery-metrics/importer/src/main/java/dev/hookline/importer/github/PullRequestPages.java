@@ -19,7 +19,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the pull requests of a repository by GraphQL, each with all its reviews and transitions.
+ * Reads the pull requests of a repository by GraphQL, each with all its reviews and state changes,
+ * such as being closed or reopened.
  */
 final class PullRequestPages {
   private static final String QUERY = GraphQl.load("/pull-requests.graphql");
@@ -28,8 +29,8 @@ final class PullRequestPages {
   private static final int MAX_PASSES = 10;
 
   /**
-   * The GraphQL list fields from which events are built, so that an error in one of them loses
-   * events.
+   * The fields of a pull request from which events are built. After a transient error in one of
+   * them, events are missing, so the next import must read the pull requests again.
    */
   private static final Set<String> LISTS = Set.of("commits", "reviews", "timelineItems");
 
@@ -112,8 +113,9 @@ final class PullRequestPages {
   }
 
   /**
-   * Reports a GraphQL error in one field as skipped. The error's path looks like {@code node,
-   * pullRequests, nodes, 3, headRepository}.
+   * Reports the pull request or field that a GraphQL error refers to as skipped. If the error is
+   * transient and events are missing because of it, the step is also marked as incomplete. The
+   * error's path looks like {@code node, pullRequests, nodes, 3, headRepository}.
    */
   private void reportError(JsonNode page, JsonNode error) {
     JsonNode number = page.path("nodes").path(error.at("/path/3").asInt(-1)).path("number");

@@ -48,8 +48,8 @@ final class ReleaseEvents {
   }
 
   /**
-   * Emits the tags, if the catalog treats tags or releases as deployments. Releases need them,
-   * because only the tag says which commit was released.
+   * Emits a push event for each tag, if the catalog treats tags or releases as deployments. A
+   * release needs its tag, because only the tag says which commit was released.
    */
   static void emitTags(GitHubRepositoryStep repository) {
     if (repository.catalog().rulesFor(repository.name()).stream()

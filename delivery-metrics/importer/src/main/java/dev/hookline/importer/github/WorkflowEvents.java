@@ -41,8 +41,8 @@ final class WorkflowEvents {
   private static final Duration MAX_JOB_DURATION = Duration.ofHours(6);
 
   /**
-   * Maximum number of runs per step whose jobs are read only because the run {@link
-   * #hasUnreliableTimes has unreliable times}.
+   * Limits the extra requests in one import step: {@link #emitRuns} fetches the jobs of at most
+   * this many runs with {@linkplain #hasUnreliableTimes unreliable times}.
    */
   private static final int MAX_UNRELIABLE_RUNS = 5;
 
@@ -109,9 +109,12 @@ final class WorkflowEvents {
   }
 
   /**
-   * Calls the action for each run that was updated since {@link GitHubRepositoryStep#since}, newest
-   * first. GitHub returns at most 1,000 runs per query, so a full result is followed by another
-   * query that ends at the creation time of the oldest run so far.
+   * Calls the action for each recently created run that was updated since {@link
+   * GitHubRepositoryStep#since}, newest first. GitHub returns at most 1,000 runs per query, so a
+   * longer list is read with several queries, each for earlier creation times.
+   *
+   * @param owner {@code /actions} for all runs, or the API path of one workflow
+   * @param changesFor how long after its creation a run may still be updated
    */
   private void forEach(String owner, Duration changesFor, Consumer<JsonNode> action) {
     Instant from = repository.createdSince(changesFor);

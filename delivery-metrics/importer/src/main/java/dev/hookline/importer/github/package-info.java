@@ -1,4 +1,4 @@
-/** Builds GitHub's webhooks from its API: one class for each kind of object. */
+/** Reads a GitHub organisation's history from the API, and converts it to webhook payloads. */
 @NullMarked
 package dev.hookline.importer.github;
 

@@ -51,11 +51,13 @@ public final class GitLabImport {
   private GitLabImport() {}
 
   /**
-   * Plans the steps. Those for the DORA metrics come first, for all projects.
+   * Plans the import steps of each project. The steps that the DORA metrics need run first, for all
+   * projects.
    *
    * @param names the paths of the projects; empty for all, most recently active first
    * @param since objects that have not changed since then are left out
-   * @param jobs whether to read the jobs of every pipeline
+   * @param jobs whether to import the CI jobs of all projects, even if the catalog does not treat a
+   *     job as a deployment
    */
   public static ImportPlan plan(GitLabApi api, List<String> names, Instant since, boolean jobs) {
     List<JsonNode> projects = new ArrayList<>(names.isEmpty() ? api.projects() : List.of());

@@ -82,8 +82,8 @@ final class GitLabPushSource implements PushSource {
   }
 
   /**
-   * Emits the tags, each with the time of its push. The tags are read before the pushes, so that a
-   * tag that is created in between cannot appear without its push.
+   * Emits a tag push event for each tag. The event's time comes from the list of pushes, which is
+   * read after the list of tags so that it includes the push of a tag that was just created.
    */
   void emitTags() {
     List<JsonNode> tags = project.list("/repository/tags").toList();
@@ -92,8 +92,9 @@ final class GitLabPushSource implements PushSource {
   }
 
   /**
-   * Emits a tag with the time of its push. If GitLab does not list the push, an annotated tag gets
-   * its own time, and a lightweight tag the time of its commit.
+   * Emits a tag with the time of its push, unless that is before the period to import. If GitLab
+   * does not list the push, an annotated tag gets its creation time, and a lightweight tag the time
+   * of its commit.
    */
   private void emitTag(JsonNode tag) {
     List<PushSource.Push> pushes = pushesByRef.get(new Ref("tag", text(tag, "/name")));

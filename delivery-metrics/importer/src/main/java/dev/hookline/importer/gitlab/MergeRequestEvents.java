@@ -17,7 +17,7 @@ import java.util.List;
 /**
  * Emits the webhook events for one merge request, built from its entry in the REST API's list and
  * its details from {@code MergeRequests.graphql}. GitLab gives the times of approvals and draft
- * changes only in system notes, so their text is parsed. It is always in English.
+ * changes only in system notes, so this class parses their text, which is always in English.
  */
 final class MergeRequestEvents {
   private static final String TYPE = "merge_request";
@@ -36,7 +36,8 @@ final class MergeRequestEvents {
   }
 
   /**
-   * Emits the events for the opening, each note and the current state. Pass the notes oldest first.
+   * Emits events for the merge request's opening, its comments, approvals and draft changes, and
+   * its current state. Pass the notes oldest first.
    */
   void emitAll(List<JsonNode> notes) {
     boolean openedAsDraft =

@@ -75,17 +75,17 @@ final class MergeRequestPages {
   }
 
   /**
-   * Runs the details query for no merge request, and throws if even that fails, which ends the
-   * step. Otherwise all merge requests would be sent without their sizes and draft states, and no
-   * later import would add them.
+   * Checks that the GraphQL query works at all, by asking for a merge request that does not exist.
+   * A failure ends the import step, because otherwise all merge requests would be sent without
+   * their details, and no later import would add those.
    */
   private void requireWorkingQuery() {
     project.query(QUERY, failures -> object("iids", List.of("0")));
   }
 
   /**
-   * Returns the query's variables. The first retry asks for a quarter of the merge requests, and
-   * the second retry for only one.
+   * Returns the GraphQL variables that select the pending merge requests. Because a large query may
+   * time out, the first retry selects only a quarter of them, and the second retry only one.
    */
   private ObjectNode variables(int failures) {
     requested = Math.max(1, pending.size() >> (2 * failures));

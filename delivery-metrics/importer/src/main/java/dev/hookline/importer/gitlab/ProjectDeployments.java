@@ -30,9 +30,10 @@ final class ProjectDeployments {
   }
 
   /**
-   * Emits the deployments, most recently updated first. GitLab accepts {@code updated_after} only
-   * when sorting by {@code updated_at}. In ascending order, a deployment that is updated meanwhile
-   * would move to the end, and shift an unread one onto a page that was already read.
+   * Emits the deployments that changed in the period to import. They are read most recently updated
+   * first, because in ascending order a concurrent update would shift the pages, and a deployment
+   * could be missed. Sorting by id is not possible, because GitLab's {@code updated_after} filter
+   * requires sorting by {@code updated_at}.
    */
   void emitAll() {
     project
@@ -44,14 +45,18 @@ final class ProjectDeployments {
             });
   }
 
-  /** Returns the {@code ref} and {@code sha} of each emitted deployment to production. */
+  /**
+   * Returns the {@code ref} and {@code sha} of each finished production deployment that {@link
+   * #emitAll} has read, including failed and canceled ones.
+   */
   List<JsonNode> inProduction() {
     return inProduction;
   }
 
   /**
-   * Emits the start and the end of a deployment, with the times of its job if it has one. A
-   * deployment that was reported through the API has no job.
+   * Emits an event when a deployment's CI job has started, and another when the deployment has
+   * finished. A deployment that was created through GitLab's API has no job, so it gets only the
+   * second event.
    */
   private void emitDeployment(JsonNode deployment) {
     String status = text(deployment, "/status");

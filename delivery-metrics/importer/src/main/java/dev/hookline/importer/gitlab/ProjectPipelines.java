@@ -44,7 +44,10 @@ final class ProjectPipelines {
 
   private ProjectPipelines() {}
 
-  /** Emits the pipelines. GitLab lists child pipelines only if the filter asks for them. */
+  /**
+   * Emits the completed pipelines. Child pipelines take a second query, because GitLab omits them
+   * by default.
+   */
   static void emitPipelines(ProjectStep project) {
     if (!project.hasCi()) {
       return;

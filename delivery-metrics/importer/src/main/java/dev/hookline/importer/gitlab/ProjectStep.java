@@ -88,8 +88,9 @@ final class ProjectStep implements RepositoryStep {
   }
 
   /**
-   * Runs the import of a whole list. If an API request fails, the list is reported as skipped and
-   * the step continues. The next import then reads the same period again.
+   * Runs {@code work}, which imports one kind of object, such as all tags. If an API request fails,
+   * {@code name} is reported as skipped and the step continues. The next import then reads the same
+   * period again.
    */
   void attemptList(String name, Runnable work) {
     try {
@@ -108,7 +109,7 @@ final class ProjectStep implements RepositoryStep {
    * Runs a GraphQL query from resources/gitlab, and returns the page of results. Each field that
    * failed is reported as skipped.
    *
-   * @param variables computes the variables from the number of failed attempts /
+   * @param variables computes the variables from the number of failed attempts
    */
   JsonNode query(String operation, IntFunction<ObjectNode> variables) {
     String query = GraphQl.load("/gitlab/" + operation + ".graphql");
@@ -131,7 +132,7 @@ final class ProjectStep implements RepositoryStep {
         cursor -> query(operation, failures -> variables.put("cursor", cursor)));
   }
 
-  /** Returns an object's numeric id. GraphQL writes it as in {@code gid://gitlab/User/7}. */
+  /** Returns the number in an object's id, such as 7 for {@code gid://gitlab/User/7}. */
   static long numericId(JsonNode node) {
     String globalId = text(node, "/id");
     return id(object("id", globalId.substring(globalId.lastIndexOf('/') + 1)), "/id");

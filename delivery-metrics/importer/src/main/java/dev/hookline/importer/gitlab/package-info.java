@@ -1,4 +1,4 @@
-/** Reads a GitLab group's history, and builds the payloads of its webhooks. */
+/** Reads a GitLab group's history from the API, and converts it to webhook payloads. */
 @NullMarked
 package dev.hookline.importer.gitlab;
 

@@ -105,7 +105,10 @@ public final class CommitCache {
     return error.status() == 404 || error.status() == 422;
   }
 
-  /** Returns a commit and its unvisited ancestors, parents first, and marks them as visited. */
+  /**
+   * Returns the cached commits that are reachable from {@code head} and not yet in {@code visited},
+   * parents first, and adds them to that set.
+   */
   List<ObjectNode> visitNew(String head, Set<String> visited) {
     List<ObjectNode> commits = new ArrayList<>();
     Set<String> entered = new HashSet<>();

@@ -84,8 +84,9 @@ public final class PullRequestBranches {
   }
 
   /**
-   * Emits the missing commits of each pull request as one push to its head branch. A branch that is
-   * also one of the {@link #bases} is left out, because its real pushes are imported.
+   * Emits one push to each pull request's head branch, with the commits for which ClickHouse has no
+   * push yet. Head branches that are also {@link #bases} are skipped, because their real pushes are
+   * imported.
    */
   void emitPushes() {
     StepRun step = source.repository().step();

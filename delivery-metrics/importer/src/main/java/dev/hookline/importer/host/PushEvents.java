@@ -134,8 +134,9 @@ public final class PushEvents {
   }
 
   /**
-   * Adds the changed files to the commits. Reading the files of a directly pushed commit takes a
-   * request, so it is done only if the catalog maps paths to services.
+   * Sets the {@code modified} paths of a push's commits. A merge commit gets the files of its pull
+   * request. The files of a directly pushed commit cost an API request, so they are read only if
+   * the catalog needs paths to tell the repository's services apart.
    */
   private void addFiles(Push push, List<ObjectNode> listed) {
     boolean needsFiles =

@@ -21,21 +21,21 @@ public interface RepositoryStep {
   /** Returns the start of the period to import, as the user requested it. */
   Instant start();
 
-  /** Returns the sender to which the step passes the events that it reads. */
+  /** Returns the sender that forwards this step's events to Hookline if they are missing there. */
   MissingEventSender events();
 
   /**
-   * Returns the time from which this step reads changes: the start of the import, or a later time
-   * if an earlier import has already read the older changes.
+   * Returns the time from which this step looks for updated objects: {@link #start}, or a later
+   * time if a previous import has already read the older updates.
    */
   default Instant since() {
     return createdSince(Duration.ZERO);
   }
 
   /**
-   * Returns the creation time from which to list objects that cannot be filtered by update time. It
-   * is {@code changesFor} before {@link #since}, because such an object can change for that long,
-   * but never before {@link #start}.
+   * Returns how far back to list objects that the API can filter only by creation time. An object
+   * may still change for {@code changesFor} after its creation, so the result is that much earlier
+   * than {@link #since}, but never before {@link #start}.
    */
   default Instant createdSince(Duration changesFor) {
     return Collections.max(List.of(start(), step().changedSince().minus(changesFor)));

@@ -74,8 +74,8 @@ public final class JiraApi {
   }
 
   /**
-   * Streams the issues that match a JQL query. Each includes only the newest entries of its
-   * changelog, and may be returned twice.
+   * Streams the issues that match a JQL query. An issue may be returned twice, and its changelog
+   * may have only the newest entries.
    */
   public Stream<JsonNode> search(String jql, String fields) {
     String query = "?expand=changelog&fields=" + fields + "&jql=" + URLEncoder.encode(jql, UTF_8);

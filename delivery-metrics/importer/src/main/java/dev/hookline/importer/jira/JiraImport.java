@@ -224,8 +224,11 @@ public final class JiraImport {
   }
 
   /**
-   * Sets the status and the resolution in {@code fields} to their values before a change if {@code
-   * side} is {@code "from"}, or after it if {@code side} is {@code "to"}.
+   * Undoes or applies a changelog entry's changes to the status and the resolution in {@code
+   * fields}.
+   *
+   * @param side {@code "from"} to undo the changes, or {@code "to"} to apply them
+   * @param at the resolution date to use if a resolution is set
    */
   private void apply(JsonNode change, String side, ObjectNode fields, JsonNode at) {
     for (JsonNode item : change.path("items")) {

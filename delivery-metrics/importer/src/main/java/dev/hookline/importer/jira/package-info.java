@@ -1,4 +1,4 @@
-/** Builds Jira's webhooks from its API. */
+/** Reads the history of Jira issues from the API, and converts it to webhook payloads. */
 @NullMarked
 package dev.hookline.importer.jira;
 

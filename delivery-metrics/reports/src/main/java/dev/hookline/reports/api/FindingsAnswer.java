@@ -33,8 +33,8 @@ public final class FindingsAnswer {
   private FindingsAnswer() {}
 
   /**
-   * Returns the rows of {@code v_findings}, and the number of metric series that were tested for a
-   * lasting change of their level. An empty service or team means no filter.
+   * Returns the rows of {@code v_findings}, and how many time series were tested for a shift or had
+   * too little data for the test. An empty service or team means no filter.
    */
   public static ObjectNode read(
       ClickHouseClient clickhouse, String org, String service, String team) {

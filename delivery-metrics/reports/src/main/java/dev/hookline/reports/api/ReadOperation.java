@@ -68,7 +68,7 @@ public enum ReadOperation {
     return definition().get("description").asText();
   }
 
-  /** Returns OpenAPI's parameter objects by name. */
+  /** Returns the OpenAPI definitions of this operation's parameters, keyed by name. */
   public Map<String, JsonNode> parameters() {
     Map<String, JsonNode> parameters = new LinkedHashMap<>();
     for (JsonNode reference : definition().get("parameters")) {

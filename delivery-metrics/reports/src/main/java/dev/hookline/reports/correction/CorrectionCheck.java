@@ -14,8 +14,8 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Checks that each correction in an organisation's catalog refers to exactly one incident or
- * deployment, and that it has taken effect.
+ * Checks the corrections in an organisation's catalog, which are manual overrides such as the cause
+ * of an incident. Each must match exactly one incident or deployment, and must have taken effect.
  */
 public final class CorrectionCheck {
 

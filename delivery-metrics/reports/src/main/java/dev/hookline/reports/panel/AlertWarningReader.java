@@ -14,7 +14,8 @@ import java.util.List;
 
 /**
  * Finds problems with Alertmanager's alerts that could distort the incident metrics, such as
- * unknown severities or alerts that were never resolved. It always covers the whole organisation.
+ * unknown severities or alerts that were never resolved. It ignores the repository, team and
+ * service filters.
  */
 final class AlertWarningReader {
   private static final String METRICS = "Change failure rate and recovery time";

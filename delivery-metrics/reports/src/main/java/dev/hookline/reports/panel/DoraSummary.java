@@ -35,16 +35,19 @@ final class DoraSummary {
   private final PanelFilter filter;
 
   /**
-   * The divisor of the deployment frequency: the days of the selected time range, without those
-   * before the first event or in the future. It is at least 7, unless the whole range is shorter.
+   * The number of days over which the deployment frequency is averaged. Days of the selected range
+   * that lie before the first event or in the future do not count. The minimum is 7, or the length
+   * of the range if that is shorter.
    */
   private final double days;
 
   /**
    * Creates a summary from two rows of metrics: {@code total} for the selected time range, and
-   * {@code previous} for the range before it.
+   * {@code previous} for the range before it. The previous range is ignored if it begins before the
+   * first event.
    *
-   * @param trendOfColumn returns a column's value in each period
+   * @param trendOfColumn returns a column's value for each period (such as a week) of the selected
+   *     range
    */
   DoraSummary(
       JsonNode total,

@@ -72,8 +72,8 @@ record DoraTable(String kind, PanelFilter filter, Instant now) {
   }
 
   /**
-   * Returns the headlines of one table row: the five DORA metrics, and the wait for the first
-   * review in third place.
+   * Returns the six metrics of one service or team in column order: the five DORA metrics, with the
+   * wait for the first review inserted after the lead time.
    */
   private List<Headline> metrics(JsonNode total) {
     DoraSummary summary =

@@ -21,8 +21,8 @@ import java.util.Map;
  * @param total the metric's value as text, such as {@code 1 d 20 h, the median of 158}
  * @param notCounted the number of excluded candidates by reason, such as {@code 22 bot, 10 draft};
  *     empty if all count
- * @param candidates total number of candidates; the table may be truncated
- * @param table counted candidates first, then by descending value
+ * @param candidates the total number of candidates, which may exceed the rows of the table
+ * @param table one row per candidate: the counted ones first, then by descending value
  */
 public record ExplanationResult(
     String title,

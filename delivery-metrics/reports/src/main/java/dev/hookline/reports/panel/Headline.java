@@ -15,8 +15,8 @@ import java.util.Map;
  * A metric's value in the selected time range, together with its value in the previous range and
  * its trend.
  *
- * @param metric the explanation that the value links to, with an optional series, such as {@code
- *     issues:created}; empty if there is none
+ * @param metric the name of the {@link Explanation} that the value links to, optionally with a
+ *     series, as in {@code issues:created}; empty if there is none
  * @param counts a text that says what the value is based on, or why there is no value
  * @param trend the value in each period of the selected range
  */
@@ -59,8 +59,8 @@ record Headline(
   }
 
   /**
-   * Returns this headline as a row with the given {@link #columns}. The verdicts come from {@link
-   * VerdictLookup}, keyed by metric.
+   * Returns this headline as a row whose cells match {@link #columns}. The verdicts come from
+   * {@link VerdictLookup}, keyed by metric.
    */
   List<Cell> row(Map<String, JsonNode> verdicts) {
     JsonNode verdict = verdicts.getOrDefault(metric, MissingNode.getInstance());

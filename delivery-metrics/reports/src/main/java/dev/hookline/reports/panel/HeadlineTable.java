@@ -15,15 +15,15 @@ import java.util.Map;
  * Converts the query result of a value panel (one that shows single numbers) into a {@link
  * Headline} for each metric.
  *
- * <p>The query must group by {@code age}, which is 0 for the selected range, 1 for the previous
- * range, and 2 for anything earlier. For the trend, it must also group by {@code age} and {@code
- * period_start}.
+ * <p>The query must use {@code GROUPING SETS ((age), (age, period_start))}, which gives the totals
+ * and the trend. The {@code age} column is 0 for the selected time range, 1 for the previous range,
+ * and 2 for anything earlier.
  *
- * <p>Every other column is one metric, and its name determines the unit. The column is a tuple of
- * title, explanation, text and value. For a count, the text is shown below the value. For a median
- * or a share, the fifth element is the number of objects behind the value, and the text names those
- * objects, like "commit" in "median of 12 commits". An optional sixth element is appended to that
- * phrase.
+ * <p>Every other column is one metric, and its name determines the unit. The column is a tuple of a
+ * title, the name of an {@link Explanation}, a text and the value. For a count, the text is shown
+ * below the value. A median or a share has the number of objects as a fifth element, and its text
+ * is their noun: 12 and "commit" give "median of 12 commits". An optional sixth element is appended
+ * to that phrase.
  */
 final class HeadlineTable {
   private static final int TITLE = 0;
@@ -46,8 +46,8 @@ final class HeadlineTable {
   private final Map<Group, JsonNode> rows = new HashMap<>();
 
   /**
-   * Whether at most 5% of the selected range lies in the future. Otherwise counts are incomplete,
-   * and are not compared with the previous range.
+   * Whether the selected time range is at least 95% over. Until then, counts are not compared with
+   * the previous range, because they are incomplete.
    */
   private final boolean hasRangePassed;
 

@@ -33,8 +33,8 @@ enum MissingData {
   }
 
   /**
-   * Returns advice on how to supply the missing data. If there are older deployments but none in
-   * the selected time range, the text gives the date of the last one instead.
+   * Returns advice on how to supply the missing data. If deployments are missing only in the
+   * selected time range, returns a sentence with the date of the last earlier one instead.
    */
   String note(JsonNode total) {
     return this == DEPLOYMENTS && total.hasNonNull("last_deployment")

@@ -15,8 +15,9 @@ import java.util.TreeSet;
 public final class NameLookup {
 
   /**
-   * Selects the current name and the id of each repository, choosing the name as the fact tables
-   * do. If several imported git clones share a name, the lowest id wins.
+   * Selects the current name and the id of each repository. The caller keeps the last row for each
+   * name, so the order resolves duplicate names as the fact tables do: the newest repository wins,
+   * or among imported git clones the lowest id.
    */
   private static final String REPOSITORIES =
       """

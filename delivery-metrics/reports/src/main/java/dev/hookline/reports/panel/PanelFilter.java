@@ -55,8 +55,9 @@ public record PanelFilter(
   }
 
   /**
-   * Returns a copy that keeps the repository, team and service filters only if they are among the
-   * given query parameters.
+   * Returns a copy without the repository, team and service filters that a query does not support.
+   *
+   * @param parameters the names of the parameters that the query uses
    */
   PanelFilter reducedTo(Set<String> parameters) {
     boolean byRepo = parameters.contains("repo_id");

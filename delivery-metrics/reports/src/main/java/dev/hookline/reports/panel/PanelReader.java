@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Queries panels, explanations, and the events of an object. A method throws a {@link
- * dev.hookline.clients.clickhouse.ClickHouseException} if its query fails.
+ * Runs the queries of panels and explanations, and lists the events about an object such as a pull
+ * request. A failed query throws a {@link dev.hookline.clients.clickhouse.ClickHouseException}.
  */
 public final class PanelReader {
 
@@ -103,7 +103,10 @@ public final class PanelReader {
     return WarningReader.read(clickhouse, panel.page(), filter.reducedTo(panel.parameters()));
   }
 
-  /** Returns which data the DORA metrics lack, and how to supply it; empty if they lack none. */
+  /**
+   * Returns notes on the data that the DORA metrics lack, and how to supply it. If changes were
+   * imported from git, a note also says that the real lead time may be longer.
+   */
   public List<String> notes(PanelFilter filter) {
     return dora(filter).notes();
   }

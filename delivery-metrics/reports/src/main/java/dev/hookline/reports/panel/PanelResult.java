@@ -5,5 +5,5 @@ import dev.hookline.panels.ResultTable;
 import dev.hookline.reports.panel.WarningReader.Warning;
 import java.util.List;
 
-/** A panel's table, and the assumptions that could make its numbers wrong. */
+/** A panel's table, and warnings about why its numbers may be wrong. */
 public record PanelResult(@JsonUnwrapped ResultTable table, List<Warning> warnings) {}

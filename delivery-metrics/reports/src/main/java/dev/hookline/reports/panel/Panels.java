@@ -25,7 +25,7 @@ import java.util.Map;
  *   <li>{@code findings}: sentences, each with a small chart. The command line does not show it.
  * </ul>
  *
- * <p>A header may have these further keys:
+ * <p>A panel's SQL file may also have these keys in its header:
  *
  * <ul>
  *   <li>{@code result: dora-summary} or {@code dora-table}: the query result is formatted by {@link

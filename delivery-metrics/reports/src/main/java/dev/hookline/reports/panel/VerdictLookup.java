@@ -14,8 +14,8 @@ import java.util.Map;
  *
  * <p>A verdict is {@code worse}, {@code better}, {@code stalled}, {@code no shift} or {@code too
  * little data}. The first three come from findings, and are shown with the two compared values and
- * a start date. If a team's finding is caused by a service, for example, the text names that
- * service instead of the date: "due to payments".
+ * either a start date ("worse since 3 Mar") or the service or team that caused the change ("worse
+ * due to payments").
  */
 final class VerdictLookup {
   // If a metric has several rows, the last one wins. There is no row if the selected range ends
@@ -77,8 +77,8 @@ final class VerdictLookup {
   }
 
   /**
-   * Formats a verdict such as {@code worse} as a table cell, whose text gives the current and the
-   * earlier or usual value.
+   * Formats a verdict as a table cell. For {@code worse}, {@code better} and {@code stalled}, the
+   * text includes the two compared values. For {@code no shift}, it is empty.
    */
   static Cell cell(JsonNode row, ValueFormat scale) {
     String verdict = row.path("verdict").asText();

@@ -104,9 +104,9 @@ public final class WarningReader {
       """;
 
   /**
-   * Counts the resolved issues by resolution and status, with the same filter as the issue-summary
-   * panel. It covers only Jira, because only Jira lets a company define its own resolutions and
-   * statuses.
+   * Counts resolved Jira issues by resolution and status, to find names that are classified as
+   * neither done nor dropped. Only Jira lets a company define such names. The filter is the same as
+   * in the issue-summary panel.
    */
   private static final String RESOLUTIONS =
       """
@@ -129,7 +129,8 @@ public final class WarningReader {
   private WarningReader() {}
 
   /**
-   * Returns the warnings for a page, such as {@code delivery}, limited to what the filter selects.
+   * Returns the warnings for a page, such as {@code delivery}. Warnings about alerts and about
+   * incidents without a service ignore the filter's repository, team and service.
    */
   static List<Warning> read(ClickHouseClient clickhouse, String page, PanelFilter filter) {
     return switch (page) {

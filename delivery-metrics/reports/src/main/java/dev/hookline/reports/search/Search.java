@@ -26,8 +26,8 @@ public final class Search {
   public static final int MAX_RESULTS = 50;
 
   /**
-   * Resolves a reference that uses a former repository name. For example, it turns shop#12 into
-   * acme/store#12 if acme/store was once called shop.
+   * Resolves a pull request or issue reference that uses a former repository name. For example, it
+   * turns shop#12 into acme/store#12 if acme/store was once called shop.
    */
   private static final String RENAMED =
       """
@@ -71,8 +71,8 @@ public final class Search {
   /**
    * Finds the objects that match a text. An unknown organisation has no matches.
    *
-   * @param text a service, a team, an issue key, a pull request, a commit, a URL of these, an id,
-   *     or words of a title
+   * @param text a service, a team, an issue key, a pull request, a commit, the URL of an issue,
+   *     pull request or commit, the id of an event, delivery or deployment, or words of a title
    * @param zone for the times in summaries
    * @param now the current time, used to measure unfinished waits
    * @throws dev.hookline.panels.ParameterException if the text is empty or too long

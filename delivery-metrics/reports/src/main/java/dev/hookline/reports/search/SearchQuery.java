@@ -58,9 +58,9 @@ record SearchQuery(
               + "([0-9a-f]+)(?:[/?#.].*)?");
 
   /**
-   * Returns an SQL condition that is true if the expression is the pull request or issue being
-   * searched for, such as {@code shop#12}. If the repository was renamed, its current name matches
-   * too.
+   * Returns an SQL condition that compares {@code expression} with the searched pull request or
+   * issue reference, such as {@code shop#12}. A search by a repository's former name also matches
+   * its current name.
    */
   private static String isReference(String expression) {
     return "(endsWith(lower(concat('/', %1$s)), {name:String}) OR has({renamed:Array(String)}, %1$s))"
@@ -201,7 +201,7 @@ record SearchQuery(
     return query;
   }
 
-  /** Returns this query with a further condition, joined by OR, for the given kinds of objects. */
+  /** Adds a condition, joined by OR, for the given kinds of objects, and returns this query. */
   private SearchQuery or(String condition, SearchTarget... targets) {
     for (SearchTarget target : targets) {
       conditions.merge(target, condition, (earlier, added) -> earlier + " OR " + added);

@@ -9,8 +9,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The matches of a search, newest first. The result contains no person's name. Times are ISO 8601
- * in UTC.
+ * The matches of a search. Each list is newest first, except for the services and teams, which are
+ * sorted by the length of their name. The result contains no person's name. Times are ISO 8601 in
+ * UTC.
  *
  * @param truncated whether a list has more matches than {@link Search#MAX_RESULTS}
  * @param message says why no change was found; null if a change was found, or if the search was for
@@ -28,8 +29,8 @@ public record SearchResult(
     List<Delivery> deliveries) {
 
   /**
-   * A service or a team. The kind is {@code service} or {@code team}, which is also the name of the
-   * URL parameter that filters by it.
+   * A service or a team whose name matches the search. {@code kind} is {@code service} or {@code
+   * team}, which is also the URL parameter with which the web page filters by the name.
    */
   public record Subject(String kind, String name) {}
 
@@ -42,11 +43,12 @@ public record SearchResult(
    *
    * @param key its change_key
    * @param name such as acme/shop#12 or acme/shop@0123abc
-   * @param since when the change entered this state; null if that is unknown
+   * @param since when the change entered its current state; null if that is unknown
    * @param summary the state in words, with its services and times
    * @param guess why its deployment is a guess, and what would make it certain; null if it is
    *     certain
-   * @param probablyLive whether the "live" state also depends on that guess
+   * @param probablyLive whether the state is "live" only by a guess, because no deployment is known
+   *     for certain to contain the change
    * @param revertedBy the key of its revert; null if there is none
    * @param longestWait null if the change never waited
    */

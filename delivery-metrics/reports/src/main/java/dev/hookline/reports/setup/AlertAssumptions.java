@@ -57,8 +57,8 @@ public final class AlertAssumptions {
   }
 
   /**
-   * Lists the alert severities for the Setup page, and whether alerts of each count as incidents.
-   * An unknown severity is flagged for the user to check.
+   * Lists the alert severities for the Setup page, and whether alerts of each count as incidents. A
+   * severity that neither the catalog nor the defaults classify is flagged for the user to check.
    */
   public AssumptionList severities() {
     String about =
@@ -74,8 +74,9 @@ public final class AlertAssumptions {
   }
 
   /**
-   * Lists the environments of alerts for the Setup page, and whether each counts as production. An
-   * unknown one is flagged for the user to check, unless it comes from the {@code namespace} label.
+   * Lists the environments of alerts for the Setup page, and whether their alerts count as
+   * incidents. An unclassified environment counts, but is flagged for the user to check, unless it
+   * comes from the {@code namespace} label.
    */
   public AssumptionList environments() {
     String about = "An alert counts unless its environment is known not to be production.";
@@ -88,8 +89,9 @@ public final class AlertAssumptions {
   }
 
   /**
-   * Lists the alert names for the Setup page, and whether each is ignored. An unknown name is
-   * flagged for the user to check if it suggests an alert about the monitoring system itself.
+   * Lists the alert names for the Setup page, and whether each is ignored. A name that is not
+   * classified yet is flagged for the user to check if it sounds like an alert about the monitoring
+   * system itself.
    */
   public AssumptionList names() {
     String about =
@@ -130,8 +132,8 @@ public final class AlertAssumptions {
   }
 
   /**
-   * Classifies an environment. Numbered environments, such as pr-812 and pr-813, are grouped under
-   * one name, pr-*.
+   * Classifies an alert's environment. A suffix of three or more digits is replaced, so that pr-812
+   * and pr-813 are grouped as pr-*.
    */
   private static Value valueOf(AlertEnvironments.Environment environment) {
     String name = environment.name().replaceFirst("([-_/#])[0-9]{3,}$", "$1*");

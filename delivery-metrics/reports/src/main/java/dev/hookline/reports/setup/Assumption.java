@@ -12,9 +12,10 @@ import java.util.List;
  * @param countText the count with its noun, such as {@code 12 deployments}
  * @param meaning the interpretation, in one or two sentences
  * @param decidedBy where the interpretation comes from: {@code catalog}, {@code provider}, {@code
- *     default} or {@code nobody}
+ *     default}, or {@code nobody} if the name is unclassified
  * @param doubtful whether a metric is probably wrong until the catalog classifies the name
- * @param edits alternative catalog edits that change the interpretation; empty if there are none
+ * @param edits alternative catalog edits that change or confirm the interpretation; empty if there
+ *     are none
  */
 public record Assumption(
     String name,

@@ -11,7 +11,7 @@ import java.util.List;
  *
  * @param id identifies the list in links, such as {@code environments}
  * @param words the assumptions: the doubtful ones first, then by descending count
- * @param omitted says which names are left out; empty if none is
+ * @param omitted a note for the user that the list is truncated; empty if it is complete
  */
 public record AssumptionList(
     String id, String title, String about, List<Assumption> words, String omitted) {

@@ -51,7 +51,10 @@ final class AssumptionSource {
     return new AssumptionSource(clickhouse, filter, catalog, applied);
   }
 
-  /** Binds the filter and the {@code limit} parameter to a query. */
+  /**
+   * Binds the page's filter (such as the organisation and the time range) to a query, and {@link
+   * #MAX_ROWS} as its {@code limit} parameter.
+   */
   Sql bind(String query) {
     return filter.bind(query).bind("limit", MAX_ROWS);
   }

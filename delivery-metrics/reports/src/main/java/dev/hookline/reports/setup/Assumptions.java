@@ -14,8 +14,8 @@ import java.util.List;
  *
  * @param filter the organisation and the time range, as text
  * @param hasCatalog whether a non-empty catalog is applied
- * @param unappliedCorrections the corrections that have no effect, for example because they match
- *     nothing or are ambiguous
+ * @param unappliedCorrections the entries of the catalog's {@code corrections} list that have no
+ *     effect, for example because they match nothing or are ambiguous
  * @param lists the lists that are not empty; lists with a doubtful assumption come first
  */
 public record Assumptions(
@@ -25,7 +25,8 @@ public record Assumptions(
     List<AssumptionList> lists) {
 
   /**
-   * Counts the names that occur in a time range, and classifies them with the applied catalog.
+   * Counts the names of environments, workflows, issue types and so on that occur in a time range,
+   * and classifies them with the organisation's current catalog.
    *
    * @param filter only its organisation and its time range apply
    * @throws dev.hookline.clients.clickhouse.ClickHouseException if a query fails

@@ -21,7 +21,7 @@ import java.util.Set;
  * The content of a catalog file, in the form in which the {@code catalogs} table stores it.
  *
  * @param organisation the organisation's name, as used in its webhook URLs
- * @param json all other keys of the file, sorted
+ * @param json the rest of the file, without the {@code organisation} key and with its keys sorted
  */
 public record CatalogDocument(String organisation, JsonNode json) {
 
@@ -48,7 +48,7 @@ public record CatalogDocument(String organisation, JsonNode json) {
         });
   }
 
-  /** Parses a stored document. */
+  /** Parses the JSON text of a catalog, as the {@code catalogs} table stores it. */
   public static CatalogDocument read(String organisation, String document) {
     try {
       return new CatalogDocument(organisation, JSON.readTree(document));

@@ -13,15 +13,16 @@ import java.util.stream.Stream;
 
 /**
  * Builds suggested edits to an organisation's current catalog, without changing the catalog itself.
- * An edit that sets a key keeps that key's existing entries.
+ * An edit that extends a key's list repeats the existing entries, so that the user can paste it
+ * over the old value.
  */
 record CatalogEditor(CatalogDocument applied) {
   private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
   private static final String RULES = "deployments";
 
   /**
-   * Returns the entry for a pattern list that includes a name (such as {@code prod}) or excludes it
-   * ({@code !prod}).
+   * Formats a name as an entry of a pattern list: {@code prod} to include it, or {@code !prod} to
+   * exclude it.
    */
   static String pattern(String name, boolean includes) {
     if (!includes) {
@@ -56,9 +57,9 @@ record CatalogEditor(CatalogDocument applied) {
   }
 
   /**
-   * Returns an edit that appends {@code !name} to a list of label patterns, after the default
-   * patterns. It goes last because the first matching pattern decides, and an issue's other labels
-   * should still take precedence.
+   * Returns an edit that excludes an issue label by appending {@code !name} to a pattern list,
+   * after the default patterns. The first matching pattern decides, so an issue that also has an
+   * included label still matches.
    */
   CatalogEdit excludeLast(String effect, String section, String key, Patterns list, String name) {
     ArrayNode entries = JSON.arrayNode();

@@ -9,8 +9,9 @@ import java.util.Set;
 /**
  * Which repositories and services have deployments.
  *
- * @param deploying the repositories with a counted deployment in the time range. Older deployments
- *     are ignored, because they do not show how a repository deploys today
+ * @param deploying the repositories with a deployment that counts for the metrics in the page's
+ *     time range. Older deployments are ignored, because they do not show how a repository deploys
+ *     today
  * @param withStatuses the repositories that have ever had a deployment status, in any environment
  * @param repositoryByService the repository of each service that has a counted deployment, ordered
  *     by descending number of deployments

@@ -11,8 +11,8 @@ import java.util.Locale;
 final class EnvironmentAssumptions {
 
   /**
-   * Counts the deployments by environment. Numbered environments, such as pr-812 and pr-813, are
-   * grouped under one name, pr-*.
+   * Counts the successful deployments by environment. Numbered environments, such as pr-812 and
+   * pr-813, are grouped under one name, pr-*.
    */
   private static final String ENVIRONMENTS =
       """
@@ -59,8 +59,8 @@ final class EnvironmentAssumptions {
   }
 
   /**
-   * Returns the catalog edit that marks an environment as production or not. The list is empty if
-   * the environment is that of a service in the catalog, because such an environment is always
+   * Returns the catalog edit that marks an environment as production or not. Returns no edit if a
+   * service in the catalog names it as its {@code environment}, because it is then always
    * production.
    */
   List<CatalogEdit> edits(String name, boolean isProduction) {

@@ -11,7 +11,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 
-/** Lists the accounts, services and repositories whose metrics depend on a guess. */
+/**
+ * Lists where the metrics depend on a guess: accounts that behave like bots, services whose code
+ * repository is uncertain, changes with missing commits, and deployments that several teams share.
+ */
 final class GuessAssumptions {
   private static final String PERIOD =
       "org = {org:String}, `from` = {from:DateTime64(3, 'UTC')}, `to` = {to:DateTime64(3, 'UTC')}";

@@ -12,10 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/**
- * Lists the names by which incidents identify the affected service, and the services that each name
- * matches.
- */
+/** Lists the service names that incidents report, and which deployed services each name matches. */
 final class IncidentServiceAssumptions {
   private static final int MAX_NAMED_SERVICES = 3;
 
@@ -43,8 +40,9 @@ final class IncidentServiceAssumptions {
       """;
 
   /**
-   * Finds up to two alert labels that could identify the service, for alerts that name a Prometheus
-   * exporter instead. It prefers labels whose values are the names of deployed services.
+   * Finds up to two alert labels to suggest as the source of the service name, for alerts that
+   * currently yield the name of a Prometheus exporter. It prefers labels whose values are the names
+   * of deployed services.
    */
   private static final String SERVICE_LABELS =
       """
@@ -117,8 +115,8 @@ final class IncidentServiceAssumptions {
   }
 
   /**
-   * Returns up to three of the catalog's services that match the name by which incidents refer to a
-   * service.
+   * Returns up to three services of the catalog that match the service name reported by the row's
+   * incidents.
    */
   private List<String> listedServices(ResultRow row) {
     String name = row.text("name");
@@ -131,9 +129,9 @@ final class IncidentServiceAssumptions {
   }
 
   /**
-   * Returns whether the row's name is that of a Prometheus exporter rather than a service. No alias
-   * is suggested for an exporter, because it would blame one service for the alerts of a whole
-   * cluster.
+   * Returns whether the row's incidents are alerts that report the name of a Prometheus exporter
+   * instead of a service. No alias is suggested for an exporter, because it would blame one service
+   * for the alerts of a whole cluster.
    */
   private static boolean isExporter(ResultRow row) {
     return row.isTrue("has_alerts")

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Lists the types and labels that make an issue an incident, and the resolutions and statuses with
- * which issues are closed.
+ * Lists the issue types and labels, and whether each makes an issue an incident. It also lists
+ * Jira's resolutions and final statuses, and whether each means done or dropped.
  */
 final class IssueAssumptions {
 

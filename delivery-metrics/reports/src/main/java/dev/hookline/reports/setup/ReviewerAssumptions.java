@@ -17,8 +17,8 @@ final class ReviewerAssumptions {
   private static final String NOUN = "review";
 
   /**
-   * The team to which the suggested edit adds a reviewer who is considered an outsider, so that
-   * their reviews count. Any other team would have the same effect.
+   * The team name in the edit that makes an outsider's reviews count. The name is arbitrary,
+   * because a member of any team is no longer an outsider.
    */
   private static final String TEAM = "colleagues";
 

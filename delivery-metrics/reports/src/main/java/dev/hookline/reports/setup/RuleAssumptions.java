@@ -15,8 +15,8 @@ import java.util.function.Predicate;
 
 /**
  * Builds the Setup page's entries for workflows and for tag families such as {@code v*}, either of
- * which the catalog can count as deployments. Repositories that treat a name in the same way share
- * one entry.
+ * which the catalog can count as deployments. A workflow or family with the same name and status in
+ * several repositories gets a single entry.
  */
 final class RuleAssumptions {
   private static final int MAX_NAMED_REPOSITORIES = 3;
@@ -65,7 +65,10 @@ final class RuleAssumptions {
     return JsonNodeFactory.instance.objectNode().put("by", by).put("repository", repository);
   }
 
-  /** Returns the first of the {@code deployments} rules for a repository that meets a condition. */
+  /**
+   * Returns the first {@code deployments} rule that applies to the repository and meets the
+   * condition.
+   */
   Optional<Catalog.Rule> findRule(String repository, Predicate<Catalog.Rule> condition) {
     return catalog.rulesFor(repository).stream().filter(condition).findFirst();
   }
@@ -135,8 +138,8 @@ final class RuleAssumptions {
 
   /**
    * Returns the {@code deployments} rules to add for a repository: copies of the organisation-wide
-   * rules that it uses now, followed by {@code newRules}. Without the copies, it would lose those
-   * rules as soon as it has one of its own.
+   * rules that it uses now, followed by {@code newRules}. The copies are needed because
+   * organisation-wide rules apply only to repositories without rules of their own.
    */
   private List<JsonNode> withGeneralRules(String repository, List<JsonNode> newRules) {
     List<JsonNode> rules = new ArrayList<>();

@@ -19,7 +19,8 @@ import java.util.stream.Collectors;
  * arrived, and which metrics lack the events that they need. It contains no person's name.
  *
  * @param sources the sources that have events
- * @param steps how to connect each remaining source, configured sources first
+ * @param steps how to connect each source that has no events yet; sources whose secret is already
+ *     configured come first
  */
 public record Setup(List<MetricState> metrics, List<SourceState> sources, List<Step> steps) {
 
@@ -38,11 +39,11 @@ public record Setup(List<MetricState> metrics, List<SourceState> sources, List<S
   public record SourceState(String name, String title, String note, List<KindState> kinds) {}
 
   /**
-   * What has arrived of one kind of event, such as pushes.
+   * How many events of one kind, such as pushes, have arrived from a source, and when.
    *
    * @param events the number of stored events, formatted
-   * @param last when the last event was received, in UTC. If that was over 30 days ago, it is the
-   *     hour in which the event happened. Empty if no event was received
+   * @param last when the last event was received, in UTC. If that was over 30 days ago, it is
+   *     approximated by the hour in which the newest event happened. Empty if no event was received
    * @param advice what to do; empty if events have arrived
    */
   public record KindState(
@@ -52,7 +53,7 @@ public record Setup(List<MetricState> metrics, List<SourceState> sources, List<S
    * How to connect a source.
    *
    * @param command one or two lines for a shell
-   * @param isConfigured whether the gateway has a secret for it
+   * @param isConfigured whether the gateway has a webhook secret for the source
    */
   public record Step(
       String title, String about, String command, boolean isConfigured, boolean feedsMetrics) {}

@@ -173,8 +173,8 @@ record SourceGuide(
   }
 
   /**
-   * Describes a kind of GitHub event. The GitHub App that {@code hookline connect} creates
-   * subscribes to all of these kinds.
+   * Describes a kind of GitHub event. Its advice to tick a checkbox is only for a manually created
+   * webhook, because the GitHub App already subscribes to every kind.
    */
   private static Kind gitHub(String title, String types, MetricGroup... neededFor) {
     return kind(

@@ -26,8 +26,8 @@ final class TagAssumptions {
 
   /**
    * Groups the tags that differ only in their numbers, such as {@code v1.2} and {@code v1.3}, and
-   * returns each group's newest tag and size. Groups without a tag in the time range are included,
-   * so that a suggested pattern can avoid matching them.
+   * returns each group's newest tag and its number of tags in the time range. Groups without a tag
+   * in the time range are included, so that a suggested pattern can avoid matching them.
    */
   private static final String TAGS =
       """
@@ -73,9 +73,9 @@ final class TagAssumptions {
     }
 
     /**
-     * Returns a {@code deployments} rule that counts this tag family. The rule counts releases if
-     * most of the tags have one, unless the tags already count by default. Otherwise it counts the
-     * tags.
+     * Returns a {@code deployments} rule that counts this tag family. It uses {@code by: release}
+     * if most of the tags have a release and the family does not already count by default, and
+     * {@code by: tag} otherwise.
      */
     JsonNode rule(String repository) {
       boolean isReleased = !isCountedByDefault() && 2 * sum("releases") > sum("tags");

@@ -17,14 +17,15 @@ import java.util.Optional;
 final class WorkflowAssumptions {
 
   /**
-   * If a smaller share of a workflow's runs is on the default branch, the workflow is assumed to be
-   * triggered by tags or release branches.
+   * The share of a workflow's successful runs that must be on the default branch for a suggested
+   * rule to be restricted to that branch. Below it, the workflow is assumed to be triggered by tags
+   * or release branches.
    */
   private static final double MIN_SHARE_ON_DEFAULT_BRANCH = 0.2;
 
   /**
    * Counts the successful runs of each workflow, and of each job that the catalog names or whose
-   * name suggests a deployment.
+   * name suggests a deployment. Runs for pull requests are left out.
    */
   private static final String WORKFLOWS =
       """

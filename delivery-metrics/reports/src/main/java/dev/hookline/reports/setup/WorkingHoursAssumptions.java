@@ -17,8 +17,8 @@ import java.util.stream.IntStream;
  * them.
  *
  * <p>It counts the hours in which an account was active rather than the events, so that a burst of
- * events counts once. The suggested working day is the span of consecutive hours whose activity
- * exceeds the average by the largest total.
+ * events counts once. The suggested working day is the range of hours that maximises the sum of
+ * each hour's activity minus the hourly average.
  */
 final class WorkingHoursAssumptions {
   private static final int MIN_ACTIVE_HOURS = 300;
@@ -35,9 +35,9 @@ final class WorkingHoursAssumptions {
 
   /**
    * Returns one row with the activity in each of the 168 hours of the week, starting on Monday at
-   * 00:00 local time. The {@code minute} column is the minute at which these hours begin, such as
-   * 30 in India. The query avoids the {@code v_employee_metrics_hourly} view, which would merge all
-   * events first.
+   * 00:00 local time. The {@code minute} column is the local minute at which a UTC hour begins,
+   * such as 30 in India. The query avoids the {@code v_employee_metrics_hourly} view, which would
+   * merge all events first.
    */
   private static final String ACTIVITY =
       """

@@ -15,8 +15,8 @@ import java.util.Map;
  */
 final class ActivityLaneBuilder {
   /**
-   * How many of the first and of the last reviews or CI runs are listed as steps of the timeline.
-   * Those in between are omitted.
+   * The timeline lists only this many of the first reviews as steps, and this many of the last. The
+   * same limit applies to CI runs.
    */
   private static final int LISTED_AT_EACH_END = 5;
 

@@ -13,7 +13,8 @@ import java.util.Optional;
  *
  * @param revert the change that reverted this change; {@link ResultRow#MISSING} if there is none
  * @param ticketStarts the transitions of the change's issues to an "in progress" status
- * @param reviewerLogins the login of each reviewer, keyed by person; empty if people are hidden
+ * @param reviewerLogins the login of each reviewer, keyed by the reviews' {@code person} column;
+ *     empty if people are hidden
  */
 record ChangeRecords(
     ChangeStatus status,

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Derives how far a change has come on its way to production, for the search and the change's page.
  *
- * @param change the row of {@code fact_changes}, with {@code is_guess}; {@link ResultRow#MISSING}
- *     before the merge
+ * @param change the row of {@code fact_changes}, plus an {@code is_guess} column that says whether
+ *     its link to a deployment is a guess; {@link ResultRow#MISSING} before the merge
  * @param pullRequest the row of {@code fact_pull_requests}; missing for a direct commit
  * @param deployments the first deployment of the change to each service, oldest first
  */
@@ -73,8 +73,9 @@ public record ChangeStatus(ResultRow change, ResultRow pullRequest, List<ResultR
   }
 
   /**
-   * Returns whether it is only a guess that the change is live. This is false once any deployment
-   * is known to contain the change, even if its first deployment is a guess.
+   * Returns whether it is only a guess that the change is live. It is false if any deployment is
+   * known for certain to contain the change, even when it is a guess which deployment shipped it
+   * first.
    */
   public boolean isProbablyLive() {
     return state() == ChangeState.LIVE
@@ -99,7 +100,7 @@ public record ChangeStatus(ResultRow change, ResultRow pullRequest, List<ResultR
         .toList();
   }
 
-  /** Returns the deployments of the services that still run the change, oldest first. */
+  /** Returns the change's first deployment to each service that still runs it, oldest first. */
   public List<ResultRow> liveDeployments() {
     List<String> liveServices = liveServices();
     return deployments.stream()

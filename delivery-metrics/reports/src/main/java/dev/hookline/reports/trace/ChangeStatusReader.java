@@ -44,7 +44,10 @@ public final class ChangeStatusReader {
     this.org = org;
   }
 
-  /** Returns the status of each given pull request or direct commit, in the same order. */
+  /**
+   * Returns the status of each given pull request (a row of {@code fact_pull_requests}) or direct
+   * commit (a row of {@code fact_changes}), in the same order.
+   */
   public List<ChangeStatus> read(List<ResultRow> changes) {
     List<String> scopes = changes.stream().map(row -> row.text("scope")).distinct().toList();
     Stream<String> mergedKeys =

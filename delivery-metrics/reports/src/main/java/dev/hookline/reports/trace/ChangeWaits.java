@@ -13,8 +13,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Splits the lead time of a change into consecutive phases: coding, the wait for the first review,
- * the review, and the wait for the deployment of each service.
+ * Splits the lead time of a change into phases: coding, the wait for the first review, and the
+ * review, followed by one wait per service from the merge to its deployment.
  */
 final class ChangeWaits {
 
@@ -24,7 +24,8 @@ final class ChangeWaits {
    * @param phrase completes the sentence "it waited longest ..."; empty for coding, which does not
    *     count as waiting
    * @param to null while the phase has not ended
-   * @param seconds the duration as the lead time counts it, where time as a draft belongs to coding
+   * @param seconds the duration of the phase. It can differ from the span between {@code from} and
+   *     {@code to}, because time spent as a draft counts as coding
    * @param workingSeconds the part within the working hours; equal to {@code seconds} for coding
    *     and for a direct commit
    */
@@ -37,8 +38,8 @@ final class ChangeWaits {
       long seconds,
       long workingSeconds) {
     /**
-     * Returns the part of this wait that lies within working hours, as text. The text is empty if
-     * that is the whole wait.
+     * Formats how much of this wait lies within working hours, such as "27 working min". Returns an
+     * empty string if all of it does.
      */
     String workingTime() {
       return workingSeconds < seconds ? Numbers.workingDuration((double) workingSeconds) : "";

@@ -10,7 +10,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Suggests lines for the catalog that would correct an incident or a deployment. Nothing is
+ * Suggests entries for the catalog's {@code corrections} list, with which a user can override what
+ * Hookline concluded about an incident or a deployment, for example that it failed. Nothing is
  * suggested for an incident or deployment that already has a correction, because only the first
  * correction applies.
  */

@@ -110,8 +110,8 @@ final class DeploymentPage {
   }
 
   /**
-   * Returns a caveat if the deployment counts as failed only because of incidents that were
-   * attributed to it because of their timing; otherwise an empty string.
+   * Returns a caveat if the deployment counts as failed because of incidents, and all of them were
+   * linked to it only by their timing. Otherwise returns an empty string.
    */
   private String guessedCause(List<ResultRow> incidents) {
     boolean isByTime =

@@ -17,9 +17,10 @@ import java.util.stream.Stream;
  * query has a row limit.
  *
  * <p>The queries read the fact tables directly, because a view would merge all rows of the
- * organisation before filtering them. {@link #select} therefore applies its condition twice. A
- * subquery finds the primary keys by reading a few columns, so that FINAL merges only their
- * granules. The outer condition then drops the rows whose newest version no longer matches.
+ * organisation before filtering them. To keep FINAL cheap, {@link #select} applies its condition
+ * twice. A subquery without FINAL finds the primary keys of the candidate rows, so that only their
+ * granules are merged. The outer condition then drops the rows whose newest version no longer
+ * matches.
  */
 final class FactQueries {
   static final int MAX_LISTED = 100;
@@ -242,9 +243,9 @@ final class FactQueries {
   }
 
   /**
-   * Returns the CI runs for a change's commits, and the runs on its branch while the change was
-   * open (a branch name can be reused later). Scheduled runs are left out. The branch is ignored if
-   * it is named like the base branch, as can happen in a fork.
+   * Returns the CI runs for a change's commits, and the runs on its branch from the start of its
+   * lead time until it was closed (a branch name can be reused later). Scheduled runs are left out.
+   * The branch is ignored if it has the same name as the base branch, as can happen in a fork.
    */
   List<ResultRow> runsOf(ChangeStatus status, Instant now) {
     String query =

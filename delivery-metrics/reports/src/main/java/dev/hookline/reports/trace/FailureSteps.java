@@ -34,8 +34,8 @@ final class FailureSteps {
   }
 
   /**
-   * Returns whether events show that a deployment failed. It is false if only a correction in the
-   * catalog marks it as failed.
+   * Returns whether a deployment failed according to events, such as an incident or a rollback,
+   * rather than only according to a correction in the catalog.
    */
   static boolean hasEvents(ResultRow deployment) {
     return deployment.isTrue("failed") && !deployment.text("failure").equals("correction");

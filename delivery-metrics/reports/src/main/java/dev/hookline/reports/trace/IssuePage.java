@@ -17,7 +17,8 @@ import java.util.stream.Stream;
  *
  * @param issue {@link ResultRow#MISSING} if no event about the issue itself has arrived
  * @param changes the changes of the issue, its children and its grandchildren; oldest first
- * @param isTruncated whether some of these issues or changes were left out because of a row limit
+ * @param isTruncated whether some children, grandchildren or changes were left out because of a row
+ *     limit
  */
 record IssuePage(
     String key,

@@ -68,9 +68,9 @@ final class IssueTimeline {
   }
 
   /**
-   * Returns whether an issue's current status equals {@code lastSet}, the status after its last
-   * known transition. If no transition is known, returns whether the status could be the initial
-   * one.
+   * Returns whether an issue's known transitions explain its current status, which is the case if
+   * the last one led to it. If there are none ({@code lastSet} is null), the status must be one in
+   * which an issue can start.
    */
   private static boolean follows(@Nullable String lastSet, String status, String category) {
     return lastSet == null ? category.isEmpty() || category.equals("new") : lastSet.equals(status);

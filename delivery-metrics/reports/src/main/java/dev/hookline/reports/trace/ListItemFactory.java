@@ -45,7 +45,7 @@ record ListItemFactory(Wording wording) {
 
   /**
    * Returns the name of a deployment's environment. If it has none, as with a tag, returns
-   * "production" or "an unnamed environment".
+   * "production" for a production deployment, and otherwise "an unnamed environment".
    */
   static String environment(ResultRow deployment) {
     if (!deployment.text("environment").isEmpty()) {

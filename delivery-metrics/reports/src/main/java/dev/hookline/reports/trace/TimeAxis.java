@@ -14,7 +14,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * A linear time axis that maps {@code from} to position 0 and the later {@code to} to position 1.
+ * A linear time axis that maps {@code from} to position 0 and {@code to}, which must be later, to
+ * position 1.
  */
 record TimeAxis(Instant from, Instant to, ZoneId zone) {
   /**

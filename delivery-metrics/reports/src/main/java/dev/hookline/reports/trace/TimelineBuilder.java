@@ -99,8 +99,8 @@ public final class TimelineBuilder {
   }
 
   /**
-   * Makes sure that the axis includes a time, where null means now. Bars that reach far beyond all
-   * such times are clipped.
+   * Makes the axis include a time, where null means now. The axis is sized to the times passed to
+   * this method, and a bar that reaches far beyond them is clipped.
    */
   void focusOn(@Nullable Instant time) {
     focusedTimes.add(time == null ? wording.now() : time);

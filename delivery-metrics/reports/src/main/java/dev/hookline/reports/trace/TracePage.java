@@ -7,8 +7,9 @@ import java.util.List;
  * that do not apply are empty.
  *
  * <p>A link is {@code change:KEY}, {@code deployment:KEY}, {@code incident:KEY}, {@code issue:KEY},
- * {@code service:NAME}, {@code team:NAME}, or an HTTP URL. A level selects a colour, and is good,
- * warning, bad or empty.
+ * {@code service:NAME}, {@code team:NAME}, or an HTTP URL. A {@code level} selects a colour: it is
+ * {@code good}, {@code warning}, {@code bad} or empty. In the bars of an issue's changes, it names
+ * a phase instead, such as {@code review}.
  *
  * @param name such as {@code acme/shop#12}
  * @param answer a short summary of the object's state

@@ -15,7 +15,10 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Formats times, names and reasons for display, with times in the given zone. */
+/**
+ * Formats times, names and reasons for the detail pages. Times are shown in {@code zone}, and
+ * without the year if it is the year of {@code now}.
+ */
 public record Wording(ZoneId zone, Instant now) {
   private static final DateTimeFormatter THIS_YEAR =
       DateTimeFormatter.ofPattern("EEE d MMM, HH:mm", Locale.US);
@@ -26,7 +29,10 @@ public record Wording(ZoneId zone, Instant now) {
   private static final int MAX_NAMES = 3;
   private static final int MAX_LISTED_NAMES = 5;
 
-  /** Explanations for the values of {@code why_not} that are not self-explanatory. */
+  /**
+   * Explains why the metrics do not count a row, keyed by its {@code why_not} value. A value
+   * without an entry is displayed as it is.
+   */
   private static final Map<String, String> REASONS =
       Map.ofEntries(
           entry("promotion", "it moves merged changes to another branch"),
@@ -104,8 +110,8 @@ public record Wording(ZoneId zone, Instant now) {
   }
 
   /**
-   * Returns a sentence that quotes the reason why the catalog corrects this deployment or incident;
-   * empty if it is not corrected.
+   * Returns a sentence that quotes the reason for the catalog's correction of a deployment or
+   * incident; empty if the row has no correction.
    */
   static String correction(ResultRow row) {
     return row.has("correction")

@@ -20,9 +20,9 @@ final class FactsTask implements PeriodicTask {
   static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
   /**
-   * The refill interval of the token bucket, and so the time between updates under steady load.
-   * Adding a Flink checkpoint and the update itself, an event reaches the metrics in about 10
-   * seconds.
+   * The refill interval of the token bucket, and so the time between updates under steady load. An
+   * event then reaches the metrics in about 10 seconds, including the Flink checkpoint and the
+   * update itself.
    */
   private static final long NANOS_PER_TOKEN = Duration.ofSeconds(7).toNanos();
 

@@ -42,9 +42,10 @@ final class ImportTask implements PeriodicTask {
   private static final Duration INTERVAL_WITH_WEBHOOKS = Duration.ofDays(1);
 
   /**
-   * Replaces the provider's redelivery window for a connection without webhooks. Once any webhook
-   * has arrived, even a ping, an import leaves out the events within that window. With the usual
-   * several days, it would wait for webhooks that never come.
+   * The {@link ImportPlan#redeliveryWindow} for a connection without webhooks. An import skips
+   * events newer than the window, because their webhooks may still arrive. A single stored webhook,
+   * even a ping, turns that rule on, so the provider's window of several days would delay events
+   * whose webhooks never come.
    */
   private static final Duration WINDOW_WITHOUT_WEBHOOKS = Duration.ofMinutes(10);
 

@@ -48,7 +48,10 @@ public final class MetricsWorkerPlugin implements WorkerPlugin {
   private static final Logger LOG = LoggerFactory.getLogger(MetricsWorkerPlugin.class);
   private static final Duration PROGRESS_LOG_INTERVAL = Duration.ofSeconds(10);
 
-  /** The poll interval for large scopes. It can be short, because an idle poll sends no query. */
+  /**
+   * The poll interval of the {@code large-facts} task. It can be short, because an idle poll sends
+   * no query.
+   */
   private static final Duration LARGE_FACTS_INTERVAL = Duration.ofMillis(200);
 
   /**
@@ -111,8 +114,8 @@ public final class MetricsWorkerPlugin implements WorkerPlugin {
   }
 
   /**
-   * Returns the task that calls {@link FactStore#updateLarge}, and warns about any {@link
-   * FactStore#staleScopes}.
+   * Returns the task that calls {@link FactStore#updateLarge}. It reports a warning if the daily
+   * check has found wrong facts ({@link FactStore#staleScopes}).
    */
   private static PeriodicTask largeFactsTask(FactStore facts) {
     String fault = "fault: the daily check corrected stale facts of %s in %s; please report it";

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * A periodic task that runs an action. Its warning is the first entry of a supplied list of
- * problems.
+ * Runs a {@link Runnable} as a periodic task, and reports the first problem from a supplier as the
+ * task's warning.
  */
 final class ReportingTask implements PeriodicTask {
   private final Runnable round;

@@ -175,8 +175,8 @@ public final class GatewayBench extends Benchmark {
   }
 
   /**
-   * Compares the throughput of a custom source with that of GitHub. The measurements alternate,
-   * because the machine's speed drifts over time.
+   * Compares the gateway's throughput for a custom source with its throughput for the built-in
+   * GitHub source. The measurements alternate, because the machine's speed drifts over time.
    */
   private void compareCustom(String size, LoadGenerator github, LoadGenerator custom)
       throws IOException, InterruptedException {
@@ -192,8 +192,8 @@ public final class GatewayBench extends Benchmark {
   }
 
   /**
-   * Waits until the gateway is idle, and then measures its maximum rate. Otherwise requests left
-   * over from the previous run would push it over its limit of requests in flight.
+   * Measures the gateway's maximum rate. It first waits until the gateway is idle, because requests
+   * left over from the previous run would push the gateway over its limit of requests in flight.
    */
   private double rateOnceIdle(LoadGenerator load) throws IOException, InterruptedException {
     Polling.await("the gateway to be idle", TIMEOUT).until(() -> metric("in_flight_requests") == 0);

@@ -13,7 +13,7 @@ interface LoadGenerator {
    */
   double UNLIMITED = Double.POSITIVE_INFINITY;
 
-  /** The number, the rate and the 99th percentile latency of the successful requests of one run. */
+  /** The measurements of one run, in which every request succeeded. */
   record Result(long requests, double perSecond, double p99Millis) {}
 
   Result run(double perSecond, int seconds) throws IOException, InterruptedException;

@@ -18,7 +18,7 @@ import java.util.UUID;
 
 /**
  * Posts signed deliveries with wrk, which needs little CPU and so leaves the shared cores to the
- * server. A rate limit is only approximate, because it is implemented as a pause between each
+ * server. The requested rate is only approximate, because it is implemented as a pause between each
  * connection's requests.
  */
 final class Wrk implements LoadGenerator {
@@ -47,8 +47,8 @@ final class Wrk implements LoadGenerator {
   }
 
   /**
-   * Writes one request file for each body. The file omits the request line and the first header,
-   * which {@code deliveries.lua} adds.
+   * Writes one HTTP request file for each body. The file omits the request line and the {@code
+   * X-GitHub-Delivery} header, which {@code deliveries.lua} adds with a new id for each request.
    */
   static void writeRequests(DeliveryFactory deliveries, Secret secret, Path directory)
       throws IOException {

@@ -53,8 +53,9 @@ public final class PartialJobs {
   private PartialJobs() {}
 
   /**
-   * Runs a job. The arguments are the name of the variant, the job's settings file, and the number
-   * of identities with which to fill its state.
+   * Runs one variant of the job. The arguments are the name of the variant, the job's settings
+   * file, and the number of random event identities with which the variants that start with
+   * generated state fill their deduplication state.
    */
   public static void main(String[] args) throws Exception {
     Configuration settings = WebhookAnalyticsMain.flinkSettings();

@@ -119,8 +119,8 @@ public final class PipelineBench extends Benchmark {
   }
 
   /**
-   * Measures the job's throughput with the large deduplication state again, but with far less
-   * memory than RocksDB's Bloom filters need.
+   * Measures the job's throughput with {@code --identities} entries in its deduplication state,
+   * while RocksDB has far less memory than its Bloom filters need.
    */
   private void drainWithLittleMemory() {
     int more = events / 3;
@@ -237,8 +237,8 @@ public final class PipelineBench extends Benchmark {
   }
 
   /**
-   * Lets the job read the backlog, and returns its events per second from the end of the warm-up
-   * until 90% of the backlog.
+   * Lets the job read the backlog, and returns its events per second. The measurement starts after
+   * the warm-up, and ends when the job has read 90% of the backlog.
    */
   private double drain(String variant, FlinkCluster flink) {
     progress(variant);
@@ -367,7 +367,7 @@ public final class PipelineBench extends Benchmark {
     return Settings.of(Installation.class, settings);
   }
 
-  /** Returns one of the {@link PartialJobs}, with the classes of the real job's jar. */
+  /** Returns one of the {@link PartialJobs}, whose class path includes the real job's jar. */
   private static FlinkJob partialJob(String name, int identities) {
     Path benchmarksJar =
         Path.of(

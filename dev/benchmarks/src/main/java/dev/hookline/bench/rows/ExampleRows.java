@@ -24,7 +24,7 @@ import java.util.UUID;
  */
 public final class ExampleRows {
 
-  /** The maximum number of rows, which ensures that all rows, 1 ms apart, lie within one month. */
+  /** The maximum number of rows. Rows are 1 ms apart, so this many still fit into one month. */
   public static final long MAX_ROWS = 1_000_000_000;
 
   private static final Instant FIRST = Instant.parse("2026-03-01T00:00:00Z");
@@ -42,7 +42,9 @@ public final class ExampleRows {
     this.examples = examples.toArray(NormalizedEvent[]::new);
   }
 
-  /** Normalizes the examples, and downloads them first if they are not cached. */
+  /**
+   * Creates a generator from GitHub's example payloads, which it downloads if they are not cached.
+   */
   public static ExampleRows load() {
     EventIdentity identity = new EventIdentity("acme", "github", "example");
     List<NormalizedEvent> events = new ArrayList<>();

@@ -25,7 +25,10 @@ import org.apache.flink.runtime.minicluster.MiniClusterConfiguration;
 import org.apache.flink.streaming.api.datastream.DataStream;
 import org.apache.flink.streaming.api.environment.StreamExecutionEnvironment;
 
-/** Runs a job with a source and a sink on a MiniCluster in this process. It never restarts. */
+/**
+ * Runs a Flink job that writes generated rows to the sink under test, on a MiniCluster in this
+ * process. The job is not restarted if it fails.
+ */
 final class FlinkWorkload implements Workload {
   private static final double MIB = 1 << 20;
   private static final int CHECKPOINT_HISTORY_SIZE = 10_000;

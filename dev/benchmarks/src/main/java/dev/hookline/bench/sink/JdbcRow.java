@@ -15,8 +15,9 @@ import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 
 /**
- * Sets the parameters of a prepared statement with the job's row mapper. It is a dynamic proxy for
- * {@link RowWriter}, all of whose methods take a column name and a value.
+ * Writes an event into the parameters of a prepared statement, so that the JDBC sink can reuse the
+ * job's row mapper. It implements {@link RowWriter} through a dynamic proxy, which works because
+ * all methods of that interface take a column name and a value.
  */
 final class JdbcRow implements InvocationHandler {
   private final PreparedStatement statement;

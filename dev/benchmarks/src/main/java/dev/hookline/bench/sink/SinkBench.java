@@ -26,9 +26,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /**
- * Compares the sink's throughput with that of other ways to write to ClickHouse. Each {@link
- * Variant} runs in a new process against a new table, and a lost or duplicate row fails the
- * benchmark.
+ * Compares the throughput of Hookline's ClickHouse sink with that of other ways to write to
+ * ClickHouse. Each {@link Variant} runs in a new process against a new table, and a lost or
+ * duplicate row fails the benchmark.
  */
 @Command(
     name = "sink",
@@ -36,8 +36,8 @@ import picocli.CommandLine.Option;
 public final class SinkBench extends Benchmark {
 
   /**
-   * The time that a variant's process may take, beyond its warm-up and measurement, for starting
-   * and finishing.
+   * The time allowed for a variant's process to start and finish, in addition to its warm-up and
+   * measurement.
    */
   private static final Duration EXTRA_TIME = Duration.ofMinutes(8);
 

@@ -31,7 +31,10 @@ final class VariantMain {
             .toList();
   }
 
-  /** Runs the {@link VariantTask} in the JSON file of the first argument, and exits. */
+  /**
+   * Reads a {@link VariantTask} from the JSON file named by the first argument, runs it, and writes
+   * the measurements to {@code result.json} in the task's directory.
+   */
   public static void main(String[] arguments) {
     try {
       ObjectMapper json = new ObjectMapper();

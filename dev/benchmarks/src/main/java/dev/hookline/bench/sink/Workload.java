@@ -2,7 +2,7 @@ package dev.hookline.bench.sink;
 
 import java.util.List;
 
-/** Writes rows into the table as fast as possible. */
+/** Writes rows into the benchmark's table, as fast as possible unless {@code --rate} is given. */
 interface Workload {
 
   void start() throws Exception;

@@ -77,7 +77,7 @@ public final class Browser implements AutoCloseable {
         Map.of("features", List.of(Map.of("name", "prefers-color-scheme", "value", theme))));
   }
 
-  /** Opens an address and waits until the page is drawn. */
+  /** Opens the URL of a Hookline page, and waits until its content and charts are drawn. */
   public void open(String address) {
     driver.get(address);
     awaitTrue(
@@ -125,7 +125,10 @@ public final class Browser implements AutoCloseable {
         .perform();
   }
 
-  /** Clicks an element in one step, so that a refresh of the page cannot make it stale. */
+  /**
+   * Finds and clicks an element in a single script, so that the page cannot replace the element in
+   * between.
+   */
   public void click(String selector) {
     driver.executeScript("document.querySelector(arguments[0]).click()", selector);
   }

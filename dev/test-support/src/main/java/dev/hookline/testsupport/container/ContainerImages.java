@@ -7,7 +7,7 @@ import java.io.UncheckedIOException;
 import java.util.Objects;
 import java.util.Properties;
 
-/** The images and their versions, from {@code images.properties}. */
+/** The names and versions of the Docker images that tests use, from {@code images.properties}. */
 final class ContainerImages {
   private static final Properties NAMES = read();
 
@@ -22,7 +22,9 @@ final class ContainerImages {
     return name;
   }
 
-  /** Returns the image that removes containers after the end of the JVM. */
+  /**
+   * Returns the image of Ryuk, which Testcontainers runs to remove containers after the JVM exits.
+   */
   static String reaper() {
     return Objects.requireNonNull(NAMES.getProperty("reaper"));
   }

@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Checks with the {@code docker} command whether containers can run. Testcontainers itself would
- * retry each failed pull for two minutes.
+ * Checks that Docker is running and pulls missing images. It uses the {@code docker} command to
+ * fail fast, because Testcontainers would retry each failed pull for two minutes.
  */
 final class DockerCli {
 

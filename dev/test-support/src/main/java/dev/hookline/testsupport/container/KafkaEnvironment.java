@@ -29,8 +29,8 @@ final class KafkaEnvironment {
           "log.dirs");
 
   /**
-   * The values of the template's replication placeholders, which are 1 because the container is a
-   * single broker.
+   * The values of the replication placeholders in {@code kafka/server.properties}. Both are 1,
+   * because the container is a single broker.
    */
   private static final Map<String, String> REPLICAS =
       Map.of("{{replicas}}", "1", "{{inSync}}", "1");

@@ -15,7 +15,12 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Reads what earlier releases have recorded in {@code dev/releases}. */
+/**
+ * Reads {@code dev/releases}, where each release of Hookline has left files for compatibility
+ * tests, such as the checksums of its migrations.
+ *
+ * @param root the root directory of the git checkout
+ */
 public record Releases(Path root) {
 
   /** Returns the releases of the checkout under test. */

@@ -12,7 +12,8 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * A program that a test finds on the PATH, or installs from conda-forge into the cache.
+ * An external program that a test needs. If it is not on the PATH, it is installed from conda-forge
+ * into Hookline's cache directory.
  *
  * @param condaPackage the package that has the program; it is installed without its dependencies
  */

@@ -16,8 +16,8 @@ public final class RawHttp {
   private RawHttp() {}
 
   /**
-   * Sends a GET request, and returns the raw response from the status code on, including the
-   * headers.
+   * Sends a GET request, and returns the response with its headers and body. The leading HTTP
+   * version is removed, so the text starts with the status, such as "200 OK".
    */
   public static String get(int port, String path, String... headers) throws IOException {
     return getFrom("127.0.0.1", port, path, headers);

@@ -20,8 +20,8 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  * }</pre>
  *
  * <p>All test classes of a JVM share the servers, so each class needs its own names for topics,
- * keys and databases. A test that kills or pauses a server must restart it. Logs stay in {@code
- * test-servers-<pid>} of the JVM's temporary directory.
+ * keys and databases. A test that kills or pauses a server must restart or resume it. Logs stay in
+ * {@code test-servers-<pid>} of the JVM's temporary directory.
  */
 public final class ServersExtension implements BeforeAllCallback {
   private final Set<ServerType> serverTypes;

@@ -9,7 +9,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** An HTTP server with stubbed response bodies by path and query. Anything else is a 404. */
+/**
+ * An HTTP server that returns a stubbed body for each registered path and query, and 404 for all
+ * others.
+ */
 public final class StubServer implements AutoCloseable {
 
   private final Map<String, String> responses = new ConcurrentHashMap<>();

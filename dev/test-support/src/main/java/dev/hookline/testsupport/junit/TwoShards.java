@@ -16,14 +16,14 @@ import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
- * Starts two engines of ClickHouse for a test class. They cannot reach each other, but they have
- * the same password for the writer, and these clusters:
+ * Starts two embedded ClickHouse servers for a test class. They cannot reach each other, but both
+ * have the same {@code HOOKLINE_WRITER_PASSWORD} and define these clusters:
  *
  * <ul>
- *   <li>{@code two}, with one engine as each shard
+ *   <li>{@code two}, with one server as each shard
  *   <li>{@code weighted}, whose shards have the weights 3 and 4
- *   <li>{@code one}, with the second engine alone
- *   <li>{@code mirrored}, with both engines as replicas of one shard
+ *   <li>{@code one}, with the second server alone
+ *   <li>{@code mirrored}, with both servers as replicas of one shard
  * </ul>
  */
 public final class TwoShards implements BeforeAllCallback, AfterAllCallback {

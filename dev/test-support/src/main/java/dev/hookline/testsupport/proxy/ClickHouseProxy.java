@@ -34,7 +34,11 @@ public final class ClickHouseProxy implements AutoCloseable {
   private volatile Duration clockOffset = Duration.ZERO;
   private volatile Consumer<String> beforeRequest = body -> {};
 
-  /** Listens on a free port of the loopback interface. */
+  /**
+   * Starts the proxy on a free port of the loopback interface.
+   *
+   * @param clickHouse the HTTP URL of the ClickHouse server to forward to
+   */
   public ClickHouseProxy(String clickHouse) throws IOException {
     server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     server.createContext("/", exchange -> forward(exchange, clickHouse));

@@ -82,10 +82,11 @@ final class FaultFilter {
   }
 
   /**
-   * Handles bytes from the server. Only a response with status 200 can be dropped.
+   * Handles bytes from the server. If a fault is to drop the response, it does so only for status
+   * 200.
    *
-   * @return the bytes to pass on, which are an empty array while the status is not known yet; or an
-   *     empty Optional if the caller must cut the connection
+   * @return the bytes to pass on (none while waiting for the status), or an empty Optional if the
+   *     caller must cut the connection
    */
   synchronized Optional<byte[]> response(byte[] bytes, int length) {
     responseStarted = true;

@@ -105,7 +105,10 @@ public final class FaultyProxy implements AutoCloseable {
     return delayed.get();
   }
 
-  /** Ends {@link #cut()} and {@link #delay(Duration)}. One-shot faults stay active. */
+  /**
+   * Returns to normal forwarding after {@link #cut()} or {@link #delay(Duration)}. Pending {@link
+   * OneShotFault}s and holds stay active.
+   */
   public void pass() {
     delay = Duration.ZERO;
     cutting = false;
@@ -120,7 +123,10 @@ public final class FaultyProxy implements AutoCloseable {
     }
   }
 
-  /** Delays each chunk of bytes in both directions, until {@link #pass} is called. */
+  /**
+   * Delays each chunk of bytes in both directions, until {@link #pass} is called. If {@link #cut()}
+   * is in effect, new connections are accepted again.
+   */
   public void delay(Duration delay) {
     this.delay = delay;
     cutting = false;
@@ -156,24 +162,24 @@ public final class FaultyProxy implements AutoCloseable {
   }
 
   /**
-   * Holds the next matching request until the hold is released, for up to 5 minutes. The server
-   * then gets the request even if the client has closed the connection, unless the client has reset
-   * it. The request is forwarded on a new connection, so the client must send its head in one
-   * piece.
+   * Holds the next matching request until the hold is released, for up to 5 minutes. The request is
+   * then forwarded on a new connection, even if the client has closed its own in the meantime (but
+   * not after a TCP reset). This works only if the client sends the request line and headers in one
+   * write.
    *
-   * @param marker a text in the request's head
+   * @param marker the text that the request line or a header must contain
    */
   public RequestHold holdOne(String marker) {
     return add(new RequestHold(marker, 1));
   }
 
   /**
-   * Returns a counter for the responses that contain {@code text}. It sees only later requests that
+   * Starts counting the responses that contain {@code text}, among the responses to requests that
    * contain {@code marker}.
    *
-   * @param marker a text in the request's head
-   * @param text a text in the response's head, in upper or lower case, such as {@code "HTTP/1.1
-   *     500"}
+   * @param marker the text that the request line or a header must contain
+   * @param text the text to find in the status line or headers, ignoring case, such as "HTTP/1.1
+   *     500"
    */
   public ResponseCounter watch(String marker, String text) {
     ResponseCounter counter = new ResponseCounter(marker, text);

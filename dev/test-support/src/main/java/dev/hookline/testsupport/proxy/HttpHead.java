@@ -3,7 +3,7 @@ package dev.hookline.testsupport.proxy;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 
-/** Collects the head of an HTTP/1.1 request or response, up to its empty line. */
+/** Collects the head of an HTTP/1.1 request or response: its first line and its headers. */
 final class HttpHead {
   /** The maximum number of bytes that are kept. The rest of a longer head is ignored. */
   private static final int MAX_BYTES = 64 << 10;

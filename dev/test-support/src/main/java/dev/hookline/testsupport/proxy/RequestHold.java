@@ -9,8 +9,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Holds requests in a {@link FaultyProxy} until it is released or times out. While a request is
- * held, the server has not received its complete head. Thread-safe.
+ * Delays matching requests in a {@link FaultyProxy} until {@link #release} is called or one of them
+ * has waited for 5 minutes. The server cannot start on a held request, because it has not received
+ * all of the headers. Thread-safe.
  */
 public final class RequestHold implements AutoCloseable {
   private static final Duration TIMEOUT = Duration.ofMinutes(5);
@@ -37,10 +38,9 @@ public final class RequestHold implements AutoCloseable {
   }
 
   /**
-   * Returns the number of requests that wait now.
-   *
-   * @param maxAge older requests do not count, because the proxy does not notice that the client of
-   *     a held request is gone
+   * Returns the number of requests that are being held and have waited for at most {@code maxAge}.
+   * The limit lets a test ignore requests whose client has probably timed out, which the proxy
+   * cannot detect.
    */
   public long waitingCount(Duration maxAge) {
     long now = System.nanoTime();

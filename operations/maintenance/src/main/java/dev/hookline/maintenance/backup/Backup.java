@@ -23,8 +23,9 @@ public record Backup(String name, String base) {
   }
 
   /**
-   * Returns the time in the backup's name, which is its start by ClickHouse's clock. If the
-   * previous backup is dated in the future, the time is just after that backup's instead.
+   * Returns the time in the backup's name, which is its start by ClickHouse's clock. If the clock
+   * was set back, the time is just after the previous backup's instead, so that the names stay in
+   * order.
    */
   public Instant time() {
     return NAME.parse(name, Instant::from);

@@ -42,7 +42,10 @@ public final class BackupService {
   /** The table that lists the backups that were made from this database or restored into it. */
   static final String STARTED = "started_backups";
 
-  /** The table that lists the backups made while no data was missing. Release 0.5.0 lacks it. */
+  /**
+   * The table that lists the backups during which {@link #missingData} found no loss. Release 0.5.0
+   * does not have this table.
+   */
   private static final String INTACT = "intact_backups";
 
   private static final Pattern MARKER =
@@ -117,8 +120,8 @@ public final class BackupService {
   /**
    * Backs up all tables, while inserts continue. Fails if another backup is running.
    *
-   * <p>The tables are checked before a full backup. If a part is damaged, an incremental backup
-   * with a {@link #warning} is made instead, or the call fails if that is not possible.
+   * <p>Before a full backup, the tables are checked for damaged parts. If one is found, a forced or
+   * first backup fails, and any other becomes an incremental backup with a {@link #warning}.
    *
    * @param full whether to force a full backup. If false, the call fails if the newest existing
    *     backup was neither made from this database nor restored into it.
@@ -161,7 +164,7 @@ public final class BackupService {
 
   /**
    * Returns whether the newest backup is younger than the interval. If that backup is dated in the
-   * future, it measures the time since this process last made a scheduled backup instead.
+   * future, its time is useless, so the last scheduled backup of this process is used instead.
    */
   private boolean isYoungerThan(Backup newest, Duration interval) {
     Instant now = now();
@@ -185,13 +188,14 @@ public final class BackupService {
   }
 
   /**
-   * Removes all but the newest {@code keep} chains, and returns the removed names. A chain is a
-   * full backup with its incremental backups. Does nothing if the backups are not in a local
-   * folder, if the new backup has a {@link #warning}, or if data is or was missing.
+   * Removes all but the newest {@code keep} chains, and returns the names of the removed ones. A
+   * chain is a full backup with its incremental backups. Nothing is removed if the backups are not
+   * in a local folder, or if the old ones may still be needed: the new backup has a {@link
+   * #warning}, or {@link #missingData} finds a loss now or found one during that backup.
    *
    * <p>Only chains whose backups were all made by {@link #createIfDue} are counted and removed. A
-   * chain with a backup that the database does not list is kept, because it may be the only copy of
-   * lost data.
+   * chain is also kept if one of its backups was neither made from this database nor restored into
+   * it, because it may be the only copy of lost data.
    *
    * @param created the backup that was just made, which supersedes the removed chains
    */
@@ -283,8 +287,9 @@ public final class BackupService {
   }
 
   /**
-   * Returns a name for a new backup that sorts after all existing names. If the clock was set back,
-   * it adds a random time to the newest name, so that two workers choose different folders.
+   * Returns the name of a new backup, which is a timestamp that sorts after all existing names. If
+   * the clock was set back, it uses the newest backup's time plus a random offset, so that two
+   * workers choose different folders.
    */
   private String nextName() {
     Instant now = now();
@@ -355,8 +360,9 @@ public final class BackupService {
   }
 
   /**
-   * Restores the rows of a backup that the database lacks. It removes no row, and fires no
-   * materialized view. If it is interrupted, call it again.
+   * Copies the rows that the database lacks from a backup, except into the {@linkplain
+   * RestoreResult#skippedTables skipped tables}. It removes no row, and fires no materialized view.
+   * If it is interrupted, call it again.
    *
    * <p>Migrate the database first. Afterwards, recompute the hourly tables and the object tables,
    * because a backup does not copy all tables at the same instant.

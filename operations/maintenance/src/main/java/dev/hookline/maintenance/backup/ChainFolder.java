@@ -22,9 +22,9 @@ record ChainFolder(Path root) {
   }
 
   /**
-   * Runs a backup and then syncs its files to disk, which ClickHouse never does. Until then, an
-   * {@code .unsynced} file marks the backup as incomplete. If the location is not a writable local
-   * folder, nothing is synced.
+   * Runs a backup and then syncs its files to disk, which ClickHouse never does. Until the sync has
+   * finished, an {@code .unsynced} file marks the backup as incomplete. If the location is not a
+   * writable local folder, nothing is synced.
    *
    * @param copy runs the {@code BACKUP} statement
    */

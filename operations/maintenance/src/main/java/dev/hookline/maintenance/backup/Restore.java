@@ -119,8 +119,9 @@ final class Restore {
   }
 
   /**
-   * Lists the backup's tables in the order in which they are restored. The migration logs come
-   * first. {@code started_backups} comes last, because its rows state that the backup was restored.
+   * Lists the backup's tables in the order in which they are restored. The tables that record the
+   * applied migrations come first. {@code started_backups} comes last, because its rows state that
+   * the backup was restored.
    */
   private List<Source> sources() {
     String sql =

@@ -35,9 +35,9 @@ final class AmbiguousLoginDetector {
       UNION ALL SELECT DISTINCT arrayJoin(arrayConcat(labels, components, [toString(type), toString(priority), status, resolution])) FROM issues""";
 
   /**
-   * Selects the paths, branches and titles of other people that contain the login. The external
-   * table named {@code private} holds the login, followed by the person's logins, names and
-   * addresses.
+   * Selects the file paths, workflow names, branch names and titles in which a login occurs, except
+   * in the person's own commits and pull requests. The external table named {@code private} holds
+   * that login, followed by the person's logins, names and addresses.
    */
   private static final String USES_BY_OTHERS =
       """

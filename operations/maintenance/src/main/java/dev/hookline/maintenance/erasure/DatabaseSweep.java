@@ -86,7 +86,8 @@ final class DatabaseSweep {
 
   /**
    * Refreshes the tables that are computed from the swept tables, so that they lose the erased
-   * strings too. It also covers the changes of earlier sweeps that were killed.
+   * strings too. It also makes up for refreshes that earlier sweeps missed because they were
+   * killed.
    */
   void refresh(boolean allRows) {
     if (allRows || journal.hasNewErasures()) {
@@ -172,8 +173,9 @@ final class DatabaseSweep {
   }
 
   /**
-   * Removes the erased strings from these events, and then from the values that users' tables had
-   * extracted from the removed payloads. Returns false if a user's table could not be updated.
+   * Removes the payloads that contain an erased string from the given events, and replaces such
+   * strings in their other columns. Then it clears the values that typed tables had extracted from
+   * the removed payloads. Returns false if a typed table could not be updated.
    */
   private boolean sweepEventRows(SweptRows rows) {
     sweepRows(rows, events -> userTables.beforePayloadRemoval(rows.partition(), events));

@@ -7,7 +7,8 @@ import java.util.Set;
 
 /**
  * Hides erased strings when a command prints Kafka records, or events that wait in the outbox. An
- * erasure cannot change that data, so it is filtered on output instead. Not thread-safe.
+ * erasure cannot change those records and events, so they are filtered on output instead. Not
+ * thread-safe.
  */
 public final class ErasureFilter {
 

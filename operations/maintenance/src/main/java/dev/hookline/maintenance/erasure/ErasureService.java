@@ -43,8 +43,8 @@ public final class ErasureService implements AutoCloseable {
    *
    * @param rows the number of rows that would change, by table
    * @param remainders the values that would still contain the person's name afterwards
-   * @param discoveredPayloads how many payloads would be removed although they contain none of the
-   *     strings that the user gave, only strings that {@link PersonSearch} added
+   * @param discoveredPayloads how many payloads would be removed only because of strings that
+   *     {@link PersonSearch} found, rather than strings that the user gave
    * @param tables messages that say what would happen to the users' tables, and which data cannot
    *     be searched
    */
@@ -69,8 +69,8 @@ public final class ErasureService implements AutoCloseable {
               table -> PLUGINS.stream().anyMatch(plugin -> plugin.isComputed(table.name())));
 
   /**
-   * The SQL condition for events whose {@code person_id} was erased. Only Jira Data Center has such
-   * ids, so the subquery speeds up the query by skipping the other sources. It does not change the
+   * The SQL condition for events whose {@code person_id} was erased. Only Jira Data Center uses
+   * logins as ids, so the subquery saves time by skipping the other sources. It does not change the
    * result.
    */
   private static final String HAS_ERASED_PERSON_ID =
@@ -92,7 +92,7 @@ public final class ErasureService implements AutoCloseable {
 
   /**
    * Whether the hourly activity per person must be recomputed. It starts as true, because another
-   * process may have been killed after its sweep and before that step.
+   * process may have been killed between sweeping the tables and recomputing the activity.
    */
   private boolean needsRecount = true;
 
@@ -124,8 +124,9 @@ public final class ErasureService implements AutoCloseable {
 
   /**
    * Returns the terms, with {@link Term#isWord} set on each one that an earlier erasure treated as
-   * an ordinary word. A new search might not recognise the word, because that erasure may have
-   * removed the payloads that showed its other meaning.
+   * an ordinary word, such as the login {@code main}. A new search might not recognise it as a
+   * word, because the earlier erasure may have removed the payloads in which it meant something
+   * else.
    *
    * @param everywhere strings whose terms are returned unchanged, because the user wants them
    *     replaced everywhere
@@ -328,9 +329,9 @@ public final class ErasureService implements AutoCloseable {
   }
 
   /**
-   * Recomputes the hourly activity of erased people. After a recovery, the job may count one hour
-   * in two rows: old events under the placeholder, and new events under the real id. A sweep gives
-   * both rows the same key, so without this step a merge would drop one of the two counts.
+   * Recomputes the hourly activity of erased people. After a recovery, the job may split a person's
+   * hour into two rows: old events under the placeholder, and new events under the real id. A sweep
+   * gives both rows the same key, so without this step a merge would drop one of the two counts.
    */
   private void recountHours() {
     writer.text(PersonHours.recount(HAS_ERASED_PERSON_ID), "TSV");

@@ -51,7 +51,7 @@ final class ErasureStore {
     }
   }
 
-  /** Returns the erasures of the table and the file, and changes neither. */
+  /** Returns the erasures in the table and in the file, without synchronizing the two. */
   Set<Erasure> readAll() {
     Set<Erasure> erasures = new HashSet<>(readTable());
     erasures.addAll(parse(read(LIST_FILE).orElse("").lines()));

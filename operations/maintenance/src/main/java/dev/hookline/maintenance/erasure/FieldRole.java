@@ -14,8 +14,8 @@ enum FieldRole {
   /** The id of an account. In Jira Data Center the id can be the login. */
   ACCOUNT_ID,
   /**
-   * A provider's id of an object. It is treated like {@link #TEXT}, except that digits-only matches
-   * are never erased.
+   * A provider's id of an object. It is treated like {@link #TEXT}, except that an erased number,
+   * such as a phone number, is not replaced in it.
    */
   OBJECT_ID,
   /**
@@ -76,7 +76,8 @@ enum FieldRole {
 
   /**
    * Returns the role of the keys of the JSON object at this path. Keys are {@link #RESERVED},
-   * except in the top-level {@code people}, {@code teams} and {@code services} objects.
+   * except in the top-level {@code people}, {@code teams} and {@code services} objects, whose keys
+   * are names that users chose.
    */
   static FieldRole ofJsonKeys(List<String> path) {
     return switch (path.size() == 1 ? path.get(0) : "") {

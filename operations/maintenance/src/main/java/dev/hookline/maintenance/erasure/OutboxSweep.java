@@ -20,8 +20,9 @@ final class OutboxSweep {
   private static final int MAX_ATTEMPTS = 5;
 
   /**
-   * Selects a page of messages, and whether each is over a minute old. A later sweep resumes only
-   * after such a message, because an insert with a lower {@code seq} may commit after a newer one.
+   * Selects a page of messages, and whether each is over a minute old. Only messages of that age
+   * advance the position at which the next sweep resumes, because an insert with a lower {@code
+   * seq} may commit late and would be skipped.
    */
   private static final String PAGE =
       """
@@ -100,7 +101,8 @@ final class OutboxSweep {
    * Replaces the erased strings in the messages, and returns the number of changed messages.
    *
    * @param erasuresHash identifies the scrubber's erasures
-   * @param allRows whether to read messages again that were swept with the same erasures
+   * @param allRows whether to read all messages; otherwise the sweep resumes where the last one
+   *     stopped, unless the erasures have changed
    */
   long run(Scrubber scrubber, String erasuresHash, boolean allRows) {
     if (allRows || !erasuresHash.equals(lastErasuresHash)) {

@@ -37,8 +37,8 @@ final class PartitionMutation {
   static final Duration MUTATION_TIMEOUT = Duration.ofHours(1);
 
   /**
-   * The total length at which the staged values are applied, because ClickHouse holds them in
-   * memory.
+   * The staged values are applied once they have this many characters in total, because ClickHouse
+   * holds them in memory.
    */
   private static final long MAX_STAGED_CHARS = 256L << 20;
 

@@ -25,8 +25,8 @@ final class PartitionSweep {
   private static final int MAX_PAGE_ROWS = 20_000;
 
   /**
-   * The SQL for the size of a page in rows, where every 10 kB of payload counts as an extra row.
-   * That limits a page to about 200 MB.
+   * An SQL aggregate that counts rows towards {@link #MAX_PAGE_ROWS}. Every 10 kB of payload counts
+   * as an extra row, which limits a page to about 200 MB.
    */
   private static final String ROWS_WITH_PAYLOADS =
       "count() + intDiv(sum(if(payload.null, 0, least(payload_size, 1048576))), 10000)";
@@ -47,7 +47,10 @@ final class PartitionSweep {
   private final List<FieldRole> roles;
   private final boolean bySpelling;
 
-  /** Creates a sweep. If {@code bySpelling} is set, it uses {@link Scrubber#scrubBySpelling}. */
+  /**
+   * Creates a sweep. If {@code bySpelling} is set, "Ann" and "ann" get different placeholders, as
+   * typed tables require.
+   */
   PartitionSweep(ClickHouseClient writer, Scrubber scrubber, SweptRows rows, boolean bySpelling) {
     this.bySpelling = bySpelling;
     this.writer = writer;
@@ -81,8 +84,8 @@ final class PartitionSweep {
   }
 
   /**
-   * Reports the person's numbers, such as a phone number, that occur in numeric columns. {@link
-   * #run} does not change those columns.
+   * Searches the numeric columns for the person's numbers, such as a phone number, and collects the
+   * matches, because {@link #run} does not change those columns.
    */
   void previewNumbers(RemainingNameCollector remainders) {
     pages().forEach(page -> search(SweptRows.numberColumns(rows.table()), page, remainders));

@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
-/** Reads the payloads that may contain a string. The result can include false positives. */
+/** Reads the stored payloads that contain any of several strings, and possibly some that do not. */
 final class PayloadSearch {
 
   /**
-   * Matches the strings that appear unescaped in a JSON payload, so that ClickHouse can search for
-   * them. To find any other string, all payloads must be read.
+   * Matches a search string that JSON does not escape, so that ClickHouse can filter the payloads
+   * by it. To find any other string, all payloads must be read.
    */
   private static final Pattern PLAIN = Pattern.compile("[\\w .@+-]+");
 

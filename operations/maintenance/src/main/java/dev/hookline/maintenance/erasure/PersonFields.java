@@ -19,8 +19,8 @@ record PersonFields(List<String> logins, List<String> names, List<String> addres
       Pattern.compile("(?i)-by: {0,8}+([^<\r\n]{1,160})<([^<>\\s]{3,254})>");
 
   /**
-   * Matches the Jira account ids that reveal nothing about a person. Older ids are not opaque,
-   * because they are the account's first login.
+   * Matches the Jira account ids that reveal nothing about a person. Ids from older Jira versions
+   * do not match, because such an id is the login with which the account was created.
    */
   private static final Pattern OPAQUE_JIRA_ID =
       Pattern.compile("(?i)jirauser\\d+|\\d+|[0-9a-f-]{24,}|.*:.*");

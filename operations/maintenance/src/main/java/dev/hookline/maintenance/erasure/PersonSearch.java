@@ -27,7 +27,7 @@ public final class PersonSearch {
    * @param strings logins, names or addresses of one person
    * @param words logins to treat as ordinary words
    * @param everywhere strings to replace everywhere, even if they look like ordinary words
-   * @param findOtherStrings whether to search for the person's other strings
+   * @param findOtherStrings whether to search for the person's other logins, names and addresses
    */
   public record Request(
       List<String> strings,
@@ -44,8 +44,8 @@ public final class PersonSearch {
   public record Result(List<Term> terms, List<String> accounts) {}
 
   /**
-   * The maximum number of strings of one person. If the search finds more, a shared address or name
-   * has probably led it to other people.
+   * The maximum number of logins, names and addresses of one person. If the search finds more, a
+   * shared address or name has probably led it to other people.
    */
   private static final int MAX_TERMS = 50;
 

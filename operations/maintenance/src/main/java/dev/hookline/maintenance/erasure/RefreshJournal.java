@@ -14,9 +14,9 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * Records in {@code erasure_sweeps} that the users' computed tables need a refresh. A sweep adds an
- * entry before each change, because if it is killed, the next sweep may find nothing left to change
- * and would skip the refresh.
+ * Records in {@code erasure_sweeps} that the users' aggregates and derived tables need a refresh. A
+ * sweep adds an entry before it changes a table. If it is then killed before the refresh, the next
+ * sweep finds the entry and refreshes them, even if it has nothing left to erase.
  *
  * <p>After the refresh, a sweep removes its own entries and those that existed when it started.
  * Entries that a concurrent sweep added later stay.
@@ -26,7 +26,8 @@ final class RefreshJournal {
   /**
    * The id prefix of the entries for unfinished refreshes. {@code refresh/due/UUID/TABLE} requests
    * a refresh because that table is being changed. {@code refresh/due/UUID} tracks a refresh that
-   * is still running, and stores its cutoff time in the {@code block} column.
+   * is still running, and stores its {@link TableErasure#refreshCutoff} in the {@code block}
+   * column.
    */
   private static final String DUE = "refresh/due/";
 
@@ -36,7 +37,10 @@ final class RefreshJournal {
    */
   private static final String DONE = "refresh/done/";
 
-  /** The number of ids that fit into one statement. The next sweep handles further entries. */
+  /**
+   * The maximum number of entries that a sweep reads or removes, so that their ids fit into one
+   * statement. The next sweep handles the rest.
+   */
   private static final int MAX_ENTRIES = 1_000;
 
   private static final String ENTRIES =

@@ -174,7 +174,7 @@ public final class RemainingNameCollector {
   }
 
   /**
-   * Returns the name with the surrounding text. Control characters are removed, because payloads
+   * Returns the name with the surrounding text. Control characters become spaces, because payloads
    * are untrusted and the result is printed to a terminal.
    */
   private static String excerpt(String text, int start, int end) {

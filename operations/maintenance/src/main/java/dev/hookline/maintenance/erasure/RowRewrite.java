@@ -59,8 +59,8 @@ final class RowRewrite {
 
   /**
    * Drops the given staging tables, except those that a committed rewrite of an existing table
-   * still needs. It drops each rewrite's {@code draft} table first. That aborts an uncommitted
-   * rewrite, so a sweep that is still running cannot commit after its changed rows were dropped.
+   * still needs. It first aborts an uncommitted rewrite by dropping its {@code draft} table, so
+   * that a running sweep cannot commit it after its {@code copies} table is gone.
    */
   static void dropUnlessCommitted(ClickHouseClient writer, List<String> stagingTables) {
     for (String name : stagingTables) {

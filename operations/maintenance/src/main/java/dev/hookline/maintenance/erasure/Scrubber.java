@@ -60,8 +60,8 @@ final class Scrubber {
   private final Map<String, Optional<Erasure>> lookups = new HashMap<>();
 
   /**
-   * Creates a scrubber. If a string was erased both as an ordinary {@linkplain Term#isWord word}
-   * and without that restriction, it is replaced everywhere.
+   * Creates a scrubber for the given erasures. If a string was erased twice, and only once as an
+   * ordinary {@linkplain Term#isWord word}, it is not treated as an ordinary word.
    */
   Scrubber(ErasureKey key, Collection<Erasure> erasures) {
     this.key = key;
@@ -81,7 +81,11 @@ final class Scrubber {
     return new Scrubber(key, terms.stream().map(key::erasureOf).toList());
   }
 
-  /** Replaces the erased strings in a text or a JSON document. JSON numbers are not replaced. */
+  /**
+   * Replaces the erased strings in a text or a JSON document. A one-word match is kept if its field
+   * or the text around it suggests that it does not mean the erased person. JSON numbers are not
+   * replaced.
+   */
   String scrub(String value, FieldRole role) {
     return JsonStrings.replace(
         value, () -> role, (text, found) -> scrubText(text, found, /* bySpelling= */ false));
@@ -97,9 +101,8 @@ final class Scrubber {
   }
 
   /**
-   * Replaces the erased strings in a payload, or in a value from it. Numbers from a built-in
-   * provider are not replaced, because they are its ids and counts, which equal a person's number
-   * only by chance.
+   * Replaces the erased strings in a payload, or in a value from it. A built-in provider's numbers
+   * are kept, because they are ids and counts, which match an erased number only by chance.
    *
    * @param source the event's source; empty if it is unknown
    */

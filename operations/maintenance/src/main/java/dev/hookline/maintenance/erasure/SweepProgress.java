@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Tracks, in the {@code erasure_sweeps} table, the block number up to which each partition is free
- * of erased strings.
+ * Remembers how far each partition has been swept for erased strings, so that the next sweep can
+ * skip those rows. The progress is a ClickHouse block number, stored in {@code erasure_sweeps}.
  */
 final class SweepProgress {
 

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
  * firstBlock}, including those that {@code FINAL} hides.
  *
  * @param firstBlock 0 for all rows
- * @param filter a further SQL condition
+ * @param filter an SQL condition that the rows must also meet
  */
 record SweptRows(MergeTreeTable table, String partition, long firstBlock, Sql filter) {
 
@@ -49,7 +49,10 @@ record SweptRows(MergeTreeTable table, String partition, long firstBlock, Sql fi
     this(table, partition, firstBlock, Sql.of("true"));
   }
 
-  /** Returns the columns that an erasure may change: strings and arrays of strings. */
+  /**
+   * Returns the columns that an erasure may change: strings and arrays of strings, except
+   * identifiers such as {@code event_id}.
+   */
   static List<Column> textColumns(MergeTreeTable table) {
     return table.columns().stream()
         .filter(column -> TEXT_TYPE.matcher(column.type()).matches())

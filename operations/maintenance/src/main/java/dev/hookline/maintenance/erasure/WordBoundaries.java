@@ -50,10 +50,13 @@ record WordBoundaries(BitSet starts, BitSet ends) {
   private static final Pattern PROVIDER_SUFFIX =
       Pattern.compile(WEB_EDIT + "|\\.git(hub|lab)\\.io\\b|\\.(png|git|keys|gpg)\\b");
 
-  /** Matches what GitHub puts before the branch of a pull request that it reverts. */
+  /**
+   * Matches the start of a revert branch on GitHub, such as {@code revert-12-} in {@code
+   * revert-12-ann-patch-1}. The original branch name follows, and may start with a login.
+   */
   private static final Pattern PROVIDER_PREFIX = Pattern.compile("\\brevert-\\d+-");
 
-  /** Finds the boundaries in a text in lower case. */
+  /** Finds the boundaries in a text, which must be in lower case. */
   static WordBoundaries of(String text) {
     BitSet starts = new BitSet();
     BitSet ends = new BitSet();

@@ -25,9 +25,9 @@ import java.util.Optional;
  *   <li>It writes the objects of all events to staging tables.
  *   <li>For each table, it deletes the outdated rows and inserts all staged ones. An insert alone
  *       could not replace a row with a higher version, or remove a row.
- *   <li>It waits for the job, and inserts the objects of the events that arrived meanwhile. The job
- *       has written these objects too, but a merge may have dropped them in favour of an outdated
- *       row.
+ *   <li>It waits for the Flink job to catch up, and inserts the objects of the events that arrived
+ *       during the rebuild. The job has already written them, but a ClickHouse merge may have
+ *       discarded them in favour of an outdated row with a higher version.
  * </ol>
  *
  * <p>It deletes only rows of events whose payload it has read. So after a kill at any point, the
@@ -52,8 +52,8 @@ public final class Rebuild {
   }
 
   /**
-   * Rebuilds all object tables. A rebuild that is already running fails, because its staging tables
-   * are dropped.
+   * Rebuilds all object tables. If another rebuild is running, this call takes over: it drops that
+   * rebuild's staging tables, which makes that rebuild fail.
    *
    * @param job waits for the Flink job, which must run the same version of the providers
    * @param progress receives each step before it starts

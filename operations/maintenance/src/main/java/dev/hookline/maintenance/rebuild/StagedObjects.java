@@ -92,7 +92,10 @@ final class StagedObjects {
     inserts.flush();
   }
 
-  /** Returns the SQL condition for the events of a page that this rebuild has not read yet. */
+  /**
+   * Returns the SQL condition for the events that this rebuild has not read yet. {@code page} is
+   * the SQL condition for the range of events that is being read.
+   */
   String isNew(String page) {
     return IDENTITY + " NOT IN (SELECT %s FROM %s WHERE %s)".formatted(IDENTITY, events, page);
   }

@@ -33,10 +33,11 @@ import java.util.function.Consumer;
  * Afterwards all views are correct for the events that ClickHouse or Kafka still has.
  *
  * <ol>
- *   <li>It stops the job, and restores a backup if there is one.
- *   <li>It records where Kafka's log was truncated, and marks the rows of the lost records.
- *   <li>It removes duplicate rows and objects without an event, and computes both hourly tables
- *       from the events.
+ *   <li>It stops the job, and restores a backup if the caller asks for it.
+ *   <li>It records where Kafka's log was truncated, and marks the ClickHouse rows whose Kafka
+ *       records were lost.
+ *   <li>It removes duplicate rows and objects without an event, and recomputes {@code
+ *       events_by_hour} and {@code employee_metrics_hourly}.
  *   <li>It starts the job without state. The job then takes its state from the stored events, reads
  *       Kafka from its first record, and writes only what is missing.
  *   <li>It rebuilds the objects, fills the users' tables, and repeats all erasures, because a
@@ -67,7 +68,7 @@ public final class Recovery {
   /**
    * Prepares a recovery, which {@link #run} performs.
    *
-   * @param erasures is not closed by the recovery
+   * @param erasures reapplies the erasures to the recovered data; the caller must close it
    * @param timeout how long the job may take to start and to read Kafka. The final audit gets the
    *     same timeout, but at most 10 minutes
    * @param progress receives the current step
@@ -87,7 +88,10 @@ public final class Recovery {
     this.progress = progress;
   }
 
-  /** Runs all steps. Events that cannot be recovered are still reported as lost afterwards. */
+  /**
+   * Runs all steps without accepting any loss, so Hookline keeps reporting the events that cannot
+   * be recovered as lost.
+   */
   public RecoveryResult run(
       Runnable restore, Consumer<String> milestones, Consumer<AuditReport> beforeCheck)
       throws InterruptedException {

@@ -28,9 +28,10 @@ final class TruncationRepair {
   private static final int MAX_ROWS = 5_000;
 
   /**
-   * How far a row's offset may lie beyond the log's end, or beyond the previous lost row, and still
-   * be attributed to a truncation. The job leaves only small gaps, where it drops duplicates. A row
-   * further out is not marked, so the audit still reports it as {@code invented}.
+   * Limits which rows beyond the end of Kafka's log are attributed to a truncation: a row must be
+   * within this many offsets of the log's end, the job's committed offset, or the previous lost
+   * row. The job skips only a few offsets, where it drops duplicates, so a row further out stays
+   * unmarked and the audit reports it as {@code invented}.
    */
   private static final int MAX_GAP = 100;
 
@@ -45,8 +46,8 @@ final class TruncationRepair {
 
   /**
    * Inserts a truncation into {@code log_truncations}. The loss is assumed to begin at the {@code
-   * received_at} of the last row before the lost offsets, or of the first lost row if that is
-   * earlier. It can be earlier if the preceding row was written after the truncation.
+   * received_at} of the last row before the lost offsets. That row may have been written after the
+   * truncation, so the time of the first lost row is used if it is earlier.
    */
   private static final String RECORD =
       """

@@ -68,7 +68,7 @@ public final class RejectTable {
   private final Consumer<String> warnings;
 
   /**
-   * Creates a view of the rejects in the client's database.
+   * Creates an instance for the rejects in the client's database.
    *
    * @param clickHouse needs write access only to drop or replay rejects
    */
@@ -110,7 +110,10 @@ public final class RejectTable {
     return rows;
   }
 
-  /** Returns the content hash of the stored event, for each of these identities that has one. */
+  /**
+   * Returns the content hashes of the stored events with these identities, keyed by identity. An
+   * identity without a stored event has no entry.
+   */
   Map<String, String> countedHashes(Collection<String> identities) {
     record Row(String identity, String contentHash) {}
     // A damaged record can have any text as its id.
@@ -142,7 +145,8 @@ public final class RejectTable {
 
   /**
    * Returns the reject's body from ClickHouse, or from Kafka if ClickHouse has none. Empty if
-   * retention has deleted it, if it contains an erased string, or if neither has it.
+   * neither has it, if it contains an erased string, or if the worker's payload retention has
+   * deleted it from ClickHouse.
    */
   public Optional<String> body(RejectRow reject, KafkaConfig kafka, ErasureFilter erasures) {
     if (reject.payloadExpired()) {

@@ -18,7 +18,8 @@ final class RejectedRecordFinder {
   private RejectedRecordFinder() {}
 
   /**
-   * Returns the record; empty if it has expired, or if a recreated topic has another record there.
+   * Returns the Kafka record at the reject's offset. Empty if Kafka no longer has it, or if the
+   * offset now holds a different record, as after the topic was recreated.
    *
    * @throws dev.hookline.clients.HooklineException if Kafka does not respond
    */

@@ -35,8 +35,8 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
  * is marked as replayed only after Kafka's acknowledgement, so a killed replay causes at most
  * duplicates, which the job drops.
  *
- * <p>Whether the job accepts an event depends on the job's version and its tables' columns. So
- * while the job runs, a reject is marked only after its event has a row in ClickHouse.
+ * <p>The job may reject an event again. So if the job is running, the replay also waits until the
+ * event has a row in ClickHouse before it marks the reject.
  */
 public final class Replay implements AutoCloseable {
 
@@ -48,7 +48,7 @@ public final class Replay implements AutoCloseable {
   /**
    * What happened to one reject.
    *
-   * @param replayed false if the reject's state is unchanged
+   * @param replayed whether the reject gets marked as replayed; if false, its state is unchanged
    * @param text the message for the user
    */
   public record Result(String id, boolean replayed, String text) {}
@@ -75,8 +75,8 @@ public final class Replay implements AutoCloseable {
   /**
    * Opens the Kafka clients. The {@link RejectTable} must use a ClickHouse client that may write.
    *
-   * @param organisations loads an organisation's settings; called only for a custom source's
-   *     conflict
+   * @param organisations loads an organisation's settings; called only to replay a conflict from a
+   *     custom source
    */
   public Replay(
       KafkaConfig kafka,

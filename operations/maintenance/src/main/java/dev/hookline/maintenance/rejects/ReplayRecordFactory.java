@@ -65,7 +65,9 @@ final class ReplayRecordFactory {
         record, record.receivedAt().isBefore(now.minusMillis(Topics.RETENTION_MS)), now);
   }
 
-  /** Returns the record to send for a reject that has expired in Kafka. */
+  /**
+   * Rebuilds the record to send from the row in ClickHouse, for a reject that Kafka no longer has.
+   */
   static WebhookRecord ofRow(RejectRow row, Optional<String> payload, Instant now)
       throws NotReplayableException {
     byte[] body = payload.orElse("").getBytes(UTF_8);
@@ -105,9 +107,9 @@ final class ReplayRecordFactory {
   /**
    * Checks that the job can read the record, and returns the record to send.
    *
-   * <p>The job keeps an hourly window's state only for Kafka's retention time. An older event that
-   * counts towards a person's hourly activity therefore gets the current time as its {@code
-   * receivedAt}, like a redelivery. It is then counted as a late event.
+   * <p>If the event is older than Kafka's retention and counts towards a person's hourly activity,
+   * its {@code receivedAt} is set to the current time. The job no longer has the state of that
+   * hour's window, and the new time makes it count the event as a late one, like a redelivery.
    */
   private static WebhookRecord validate(WebhookRecord record, boolean isExpired, Instant now)
       throws NotReplayableException {

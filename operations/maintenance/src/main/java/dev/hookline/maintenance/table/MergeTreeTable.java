@@ -50,9 +50,9 @@ public record MergeTreeTable(
       ORDER BY name""";
 
   /**
-   * Reads the tables of the client's database. The map is sorted by name. It leaves out the users'
-   * aggregate tables (current states and rollups), which are rebuilt instead of being backed up or
-   * erased.
+   * Reads the MergeTree tables of the client's database, keyed and sorted by name. It leaves out
+   * the users' aggregate tables (current states and rollups), which are rebuilt instead of being
+   * backed up or erased.
    */
   public static Map<String, MergeTreeTable> all(ClickHouseClient clickHouse) {
     Map<String, MergeTreeTable> tables = new LinkedHashMap<>();

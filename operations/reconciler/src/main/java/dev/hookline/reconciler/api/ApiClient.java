@@ -34,7 +34,10 @@ public final class ApiClient {
   /** The maximum number of pages of a list, in case its cursors form a loop. */
   private static final int MAX_PAGES = 50_000;
 
-  /** With a backoff of 1, 2, 4 … seconds, these attempts take about two minutes. */
+  /**
+   * The maximum failed attempts per request. With a backoff of 1, 2, 4 … seconds, they take about
+   * two minutes.
+   */
   private static final int MAX_FAILURES = 8;
 
   private static final int MAX_REQUESTS = 20;
@@ -124,9 +127,9 @@ public final class ApiClient {
    * and waits out rate limits. It throws on a permanent error, and after {@link #MAX_FAILURES}
    * failures or {@link #MAX_REQUESTS} requests.
    *
-   * @param body computes the body from the number of failed attempts, so that a retry can request
-   *     less
-   * @param isExpected tests the body of a 2xx, given the number of failed attempts
+   * @param body builds the request body, given the number of failed attempts, so that a retry can
+   *     ask for less data
+   * @param isExpected tests the body of a 2xx response, given the number of failed attempts
    */
   ApiResponse send(
       String method,

@@ -10,7 +10,7 @@ import java.util.Optional;
  * Addresses and credentials of the providers' APIs, described in
  * docs/reference/configuration.md#providers-apis.
  *
- * @param org the organisation in Hookline, unless a command names one
+ * @param org the Hookline organisation to use if a command names none
  */
 public record ApiConfig(Optional<String> org, GitHub github, GitLab gitlab, Jira jira) {
 

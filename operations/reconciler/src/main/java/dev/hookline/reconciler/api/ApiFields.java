@@ -34,7 +34,10 @@ public final class ApiFields {
     return id;
   }
 
-  /** Returns the time at a JSON pointer, as GitHub or Jira write it. */
+  /**
+   * Returns the time at a JSON pointer, in ISO 8601. The offset may lack its colon, as in Jira's
+   * {@code +0100}.
+   */
   public static Instant time(JsonNode node, String pointer) {
     try {
       return OffsetDateTime.parse(
@@ -46,8 +49,9 @@ public final class ApiFields {
   }
 
   /**
-   * Returns whether the time at a JSON pointer is before {@code limit}. It returns false for a
-   * missing or invalid time, so that a caller that reads a list back to that limit keeps reading.
+   * Returns whether the time at a JSON pointer is before {@code limit}. A missing or invalid time
+   * gives false, so that one bad item does not stop a caller that reads a newest-first list until
+   * the limit.
    */
   public static boolean isBefore(JsonNode node, String pointer, Instant limit) {
     try {

@@ -131,8 +131,8 @@ public final class GitHubApi {
   }
 
   /**
-   * Lists a user's repositories. It merges two lists, because {@code /users/NAME/repos} has only
-   * public repositories.
+   * Lists the repositories of a personal account. {@code /users/NAME/repos} has only the public
+   * ones, so it adds the account's repositories that the token or App can access.
    */
   private List<JsonNode> repositoriesOfUser() {
     Map<String, JsonNode> byName = new LinkedHashMap<>();
@@ -202,10 +202,11 @@ public final class GitHubApi {
    * Runs a GraphQL query, and retries it a few times if the response has errors that may be
    * transient.
    *
-   * @param request builds the query from the number of failed attempts, so that a retry can ask for
-   *     less, because GitHub answers a slow query with 502
+   * @param request builds the query, given the number of failed attempts. GitHub answers a slow
+   *     query with 502, so a retry should ask for less data
    * @param pointer the JSON pointer at which the response must have an object or a list
-   * @return the response; each of its {@code errors} has the path of a field that is null
+   * @return the response, which may still contain {@code errors} for single fields; those fields
+   *     are null
    */
   public JsonNode query(IntFunction<String> request, String pointer) {
     String path = enterpriseServer ? "/../graphql" : "/graphql";

@@ -83,9 +83,9 @@ public final class GitLabApi {
   }
 
   /**
-   * Like {@link #list(String)}, with the given page size. It prefers the {@code x-next-page}
-   * header, because {@code Link} contains GitLab's external URL, which may differ from the
-   * configured one.
+   * Like {@link #list(String)}, with the given page size. It finds the next page by the {@code
+   * x-next-page} header if possible, because the {@code Link} header contains GitLab's external
+   * URL, which may differ from the configured one.
    */
   public Stream<JsonNode> list(String path, int pageSize) {
     String firstPage = REST + path + (path.contains("?") ? "&" : "?") + "per_page=" + pageSize;

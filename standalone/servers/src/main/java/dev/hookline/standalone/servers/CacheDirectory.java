@@ -3,7 +3,7 @@ package dev.hookline.standalone.servers;
 import java.nio.file.Path;
 import java.util.Map;
 
-/** The directory for downloads, shared by all checkouts and archives of a user. */
+/** The directory for downloads, shared by all of a user's copies of Hookline. */
 public final class CacheDirectory {
   private static final String VARIABLE = "HOOKLINE_CACHE";
 

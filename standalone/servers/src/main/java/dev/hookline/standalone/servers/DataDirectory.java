@@ -91,7 +91,7 @@ public record DataDirectory(Path root, Function<String, Host> hosts) {
     return root.resolve("logs").resolve(component + ".log");
   }
 
-  /** The file for a JVM's stdout and stderr, which only matters if the JVM crashes. */
+  /** The file for a JVM's stdout and stderr. Look there if the JVM crashes. */
   public Path output(String component) {
     return root.resolve("logs").resolve(component + ".out");
   }
@@ -134,8 +134,8 @@ public record DataDirectory(Path root, Function<String, Host> hosts) {
   }
 
   /**
-   * Checks that the port stored by an earlier start is free. Call it before {@link #choosePort} for
-   * a port that must not change.
+   * Checks that the port stored by an earlier start is free. Call it first if the port must not
+   * change, because {@link #choosePort} silently replaces a stored port that is in use.
    *
    * @throws StandaloneException if the port is in use
    */

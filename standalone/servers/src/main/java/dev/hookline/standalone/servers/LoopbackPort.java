@@ -12,7 +12,7 @@ import java.util.concurrent.ThreadLocalRandom;
 /**
  * Chooses and checks TCP ports on 127.0.0.1.
  *
- * <p>The ports are below the range that the kernel uses for outgoing connections. Otherwise a
+ * <p>Chosen ports are below the range that the kernel uses for outgoing connections. Otherwise a
  * client that reconnects to a stopped server could get the server's port and connect to itself.
  */
 public final class LoopbackPort {

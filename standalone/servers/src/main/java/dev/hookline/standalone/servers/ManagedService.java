@@ -14,7 +14,7 @@ public interface ManagedService extends Server, AutoCloseable {
   /** Returns whether the process is running or paused. */
   boolean isAlive();
 
-  /** Returns the log file, which is appended to across restarts. */
+  /** Returns the log file. A restarted process appends to the same file. */
   Path log();
 
   /** Sends SIGKILL and waits for the end of the process. */

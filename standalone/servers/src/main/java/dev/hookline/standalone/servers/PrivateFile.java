@@ -15,7 +15,7 @@ public final class PrivateFile {
   }
 
   /**
-   * Replaces the file with {@link DurableFile#write}.
+   * Creates or replaces the file atomically, using {@link DurableFile#write}.
    *
    * @throws StandaloneException if the file or its directory cannot be written
    */

@@ -2,7 +2,7 @@ package dev.hookline.standalone.servers;
 
 import java.util.Locale;
 
-/** The components of a stack, in the order in which they start. */
+/** The third-party servers of a local stack, in the order in which they start. */
 public enum ServerType {
   KAFKA,
   REDIS,

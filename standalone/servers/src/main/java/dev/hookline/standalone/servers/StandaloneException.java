@@ -1,8 +1,8 @@
 package dev.hookline.standalone.servers;
 
 /**
- * Thrown if a component fails to start, stop or respond. The message names the component and its
- * log file.
+ * Thrown if a component cannot be set up, or fails to start, stop or respond. The message is
+ * written for the user.
  */
 public class StandaloneException extends RuntimeException {
   private static final long serialVersionUID = 1L;

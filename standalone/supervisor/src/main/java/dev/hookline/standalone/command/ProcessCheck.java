@@ -28,7 +28,7 @@ final class ProcessCheck {
     this.status = status;
   }
 
-  /** Returns each process that is dead, does not answer or is not ready, with the reason. */
+  /** Returns the name and the problem of each unhealthy process, such as {@code kafka (dead)}. */
   static List<String> problems(StackState state, Installation installation) {
     // The gateway reports on Kafka, Redis and PostgreSQL.
     StatusReader reader =

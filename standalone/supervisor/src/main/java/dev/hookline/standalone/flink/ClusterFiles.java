@@ -21,9 +21,9 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Prepares the directory that the processes of a Flink cluster share, and starts them from it. It
- * is laid out like Flink's distribution, with the job's jar in {@code usrlib} and the checkpoints
- * in {@code state}.
+ * Prepares the directory that the processes of a Flink cluster share, and starts those processes.
+ * The directory is laid out like Flink's distribution, with the job's jar in {@code usrlib} and the
+ * checkpoints in {@code state}.
  */
 final class ClusterFiles {
   private static final String START = "start-jobmanager";
@@ -57,7 +57,7 @@ final class ClusterFiles {
    * Writes the configuration and the job's jar into the directory. The job's jar is copied, so that
    * a restarted process runs the same code as the others, even if the jar has been rebuilt.
    *
-   * @param config the values of config.yaml
+   * @param config the values for the placeholders in the config.yaml template
    */
   void prepare(Map<String, Object> config) {
     PrivateFile.write(
@@ -90,7 +90,8 @@ final class ClusterFiles {
   /**
    * Starts the JobManager from the job's newest checkpoint or savepoint.
    *
-   * @param ha whether it is one of several JobManagers
+   * @param ha whether to use Flink's high availability, because the cluster has a standby
+   *     JobManager
    * @param memory the JVM's memory options
    * @param settings Flink settings, as {@code -D} arguments
    */

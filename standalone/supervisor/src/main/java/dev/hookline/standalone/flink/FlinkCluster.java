@@ -23,8 +23,8 @@ import java.util.stream.IntStream;
 /**
  * A Flink cluster in application mode whose JobManager and TaskManagers ({@code tm-1}, {@code tm-2}
  * and so on) are local processes. The job's state outlives the processes, so every start resumes
- * from the newest checkpoint or savepoint, with the jar, arguments and environment given to that
- * start.
+ * from the newest checkpoint or savepoint, even if the job's jar, arguments or environment have
+ * changed.
  */
 public final class FlinkCluster extends ProcessGroup {
   private final ClusterFiles files;
@@ -178,9 +178,7 @@ public final class FlinkCluster extends ProcessGroup {
       this.job = job;
     }
 
-    /**
-     * Sets the REST port. The default 0 chooses a free port, which stays the same at every start.
-     */
+    /** Sets the REST port. The default 0 chooses a free port, which later starts reuse. */
     public Builder restPort(int chosen) {
       this.restPort = chosen;
       return this;

@@ -11,13 +11,13 @@ import java.util.jar.JarFile;
 import java.util.jar.Manifest;
 
 /**
- * The job that a cluster runs in application mode, in which the job's main method runs in the
- * JobManager.
+ * The job that a {@link FlinkCluster} runs. The cluster is in application mode, so the job's main
+ * method runs in the JobManager.
  *
  * @param jars the job's jar, and its dependencies that Flink does not provide
  * @param main the class that defines the job
  * @param args the arguments of main
- * @param environment variables of the JobManager and the TaskManagers
+ * @param environment the environment variables of the JobManager and the TaskManagers
  * @param parallelism the default parallelism, at least 1
  */
 public record FlinkJob(

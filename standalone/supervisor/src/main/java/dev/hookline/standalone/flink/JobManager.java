@@ -39,7 +39,7 @@ final class JobManager extends ProcessService {
             "-Dio.tmp.dirs=" + temp, "-Dblob.storage.directory=" + temp, "-Dweb.tmpdir=" + temp));
   }
 
-  /** Waits until the job is listed, in any state. */
+  /** Waits until Flink's REST API lists the job, whether or not the job is running. */
   @Override
   protected void awaitReady(ChildProcess started) {
     started.awaitReady(

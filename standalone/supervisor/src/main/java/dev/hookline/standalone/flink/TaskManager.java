@@ -68,8 +68,8 @@ final class TaskManager extends ProcessService {
   }
 
   /**
-   * Waits until the TaskManager has registered with the JobManager. The previous process may still
-   * be listed under the same id, so the new one is recognized by its different data port.
+   * Waits until the TaskManager has registered with the JobManager. After a restart, the JobManager
+   * may still list the old process under the same id, so this waits for a different data port.
    */
   @Override
   protected void awaitReady(ChildProcess started) {

@@ -6,11 +6,11 @@ import java.util.Optional;
 /**
  * Keeps Kafka, ClickHouse and Flink stopped while the disk of the data directory is full.
  *
- * <p>The embedded ClickHouse engine ignores a failed write and leaves a broken part, which it
- * discards at its next start. If the part came from a merge, the engine falls back to the source
- * parts, but it keeps those for only 8 minutes. If the part came from an insert, the restored job
- * sends the block again, but only if no later checkpoint has completed. ClickHouse and Flink must
- * therefore both be stopped immediately.
+ * <p>ClickHouse and Flink must stop immediately, because the embedded ClickHouse engine ignores a
+ * failed write and leaves a broken part, which it discards at its next start. If the part came from
+ * a merge, the engine falls back to the source parts, but it keeps those for only 8 minutes. If the
+ * part came from an insert, the restored job sends the block again, but only if no later checkpoint
+ * has completed.
  *
  * <p>If Kafka cannot write while it recovers a log segment, it treats the segment as corrupt and
  * truncates it. If that happens to its metadata log, all topics are lost, so Kafka must not start

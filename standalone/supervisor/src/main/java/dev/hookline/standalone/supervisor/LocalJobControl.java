@@ -63,7 +63,8 @@ public final class LocalJobControl implements JobControl {
   }
 
   /**
-   * Returns whether the job's checkpoint directory exists. The job creates it at its first start.
+   * Returns whether the job's checkpoint directory exists. The JobManager's start script creates
+   * it, so it shows that the job has been started before.
    */
   boolean hasState() {
     return Files.exists(checkpoints());

@@ -82,7 +82,7 @@ final class LocalStack implements AutoCloseable {
 
   /**
    * Returns whether the Kafka topic was already set up with the current settings. If so, the
-   * gateway can start before the migration.
+   * gateway can start without waiting for the migration that creates the topic.
    */
   private boolean isTopicSetUp(Installation installation) {
     try {
@@ -131,7 +131,7 @@ final class LocalStack implements AutoCloseable {
     PrivateFile.write(topicFile(), topicSettings(installation));
   }
 
-  /** Whether {@link #start} found ClickHouse without Hookline's tables. */
+  /** Whether ClickHouse had none of Hookline's tables before {@link #start} created them. */
   boolean createdDatabase() {
     return createdDatabase;
   }

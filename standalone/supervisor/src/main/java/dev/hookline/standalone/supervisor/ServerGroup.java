@@ -53,7 +53,7 @@ public final class ServerGroup implements AutoCloseable {
   }
 
   /**
-   * Returns a builder for Kafka, Redis and ClickHouse.
+   * Returns a builder, which by default starts Kafka, Redis and ClickHouse.
    *
    * @param dist the distribution, with {@code lib/kafka} and {@code lib/flink}
    */
@@ -253,7 +253,7 @@ public final class ServerGroup implements AutoCloseable {
       return this;
     }
 
-    /** Whether ClickHouse syncs a part before it acknowledges the insert. It does by default. */
+    /** Sets whether ClickHouse calls fsync before it acknowledges an insert; true by default. */
     public Builder sync(boolean enabled) {
       this.sync = enabled;
       return this;
@@ -265,7 +265,10 @@ public final class ServerGroup implements AutoCloseable {
       return this;
     }
 
-    /** Sets the listener for starts, stops and downloads. By default they are printed to stderr. */
+    /**
+     * Sets the listener for progress messages, such as {@code starting kafka}. By default they are
+     * printed to stderr.
+     */
     public Builder progress(Consumer<String> listener) {
       this.progress = listener;
       return this;

@@ -13,7 +13,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** Runs one of Hookline's servers as a process, with the same main class as its container. */
+/**
+ * Runs the gateway, the console or the worker as a child process, with the same main class as in a
+ * container deployment.
+ */
 public final class ServerProcess extends ProcessService {
 
   /**
@@ -49,9 +52,9 @@ public final class ServerProcess extends ProcessService {
     }
 
     /**
-     * Returns the directory with the program's jars. A checkout also has a variant under {@code
-     * lib/application} that includes the delivery metrics. That variant is used only if this
-     * process includes them too, because otherwise its migrations would not create their tables.
+     * Returns the directory with the program's jars. A build from source also has a variant with
+     * the delivery metrics, under {@code lib/application}. That variant needs the metrics tables,
+     * so it is used only if this JVM has the {@link SchemaPlugin} that creates them.
      */
     public Path lib(Path dist) {
       Path withApplication = dist.resolve("lib/application").resolve(label());

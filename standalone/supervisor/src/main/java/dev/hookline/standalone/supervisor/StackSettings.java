@@ -56,7 +56,7 @@ public final class StackSettings {
   /** The environment variable that, if {@code true}, starts the console without a password. */
   public static final String OPEN_CONSOLE = "HOOKLINE_CONSOLE_OPEN";
 
-  /** The environment variable that, if {@code false}, turns off syncs in Kafka and ClickHouse. */
+  /** The environment variable that, if {@code false}, turns off fsync in Kafka and ClickHouse. */
   public static final String SYNC = "HOOKLINE_SYNC";
 
   private static final String BACKUP_TO = "HOOKLINE_BACKUP_TO";
@@ -180,8 +180,9 @@ public final class StackSettings {
   }
 
   /**
-   * Prepares the passwords, credentials and ports, looks for Redis, and then validates the settings
-   * of the gateway, the console and the worker. The caller must hold the data directory's lock.
+   * Prepares the passwords, credentials and ports, disables the demo's public webhook secrets, and
+   * finds or downloads Redis. It then validates the settings of the gateway, the console and the
+   * worker. The caller must hold the data directory's lock.
    *
    * @throws HooklineException naming the variable or the setting that cannot be used
    * @throws dev.hookline.standalone.servers.StandaloneException when a fixed port is in use

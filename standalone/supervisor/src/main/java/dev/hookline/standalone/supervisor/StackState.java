@@ -11,11 +11,12 @@ import java.util.Locale;
  *
  * @param message the current step, the reason why the start failed, or the reason why a ready
  *     stack's job is not running; may be empty
- * @param supervisor the process that owns the stack; when it exits, the kernel kills all other
- *     processes
+ * @param supervisor the process that owns the stack; when it exits, the kernel kills the stack's
+ *     other processes
  * @param dist the directory of the distribution that the stack runs from
  * @param gatewayConfig the gateway's configuration file
- * @param processes the stack's processes in start order; empty when the stack is down
+ * @param processes the stack's processes with their states; empty early in the start, and after an
+ *     orderly stop
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record StackState(

@@ -204,12 +204,18 @@ public final class Supervisor implements AutoCloseable {
     return stack.clickHouse();
   }
 
-  /** Returns the stack's processes in start order, with each of Flink's processes separately. */
+  /**
+   * Returns the servers followed by Hookline's own processes. Each Flink process is listed
+   * separately.
+   */
   public List<ManagedService> processes() {
     return stack.processes();
   }
 
-  /** Kills a TaskManager on purpose. It is restarted like any process, but without a warning. */
+  /**
+   * Kills a TaskManager on purpose. The supervisor restarts it like any dead process, but logs no
+   * warning.
+   */
   public void killTaskManager(String resourceId) {
     ManagedService taskManager = flink().taskManager(resourceId);
     watchdog.expectDeath(taskManager.name());
@@ -228,7 +234,10 @@ public final class Supervisor implements AutoCloseable {
     return this;
   }
 
-  /** Stops printing progress messages, so that they do not follow the caller's final output. */
+  /**
+   * Turns off progress messages, so that lines such as {@code stopping kafka} do not appear after
+   * the caller's final output.
+   */
   public void muteSteps() {
     stepOutput = step -> {};
   }

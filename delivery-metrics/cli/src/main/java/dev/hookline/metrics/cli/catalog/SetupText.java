@@ -50,8 +50,8 @@ public final class SetupText {
 
   /**
    * Returns the lines that explain how Hookline interprets the organisation's environments,
-   * workflows and other names. The suggested YAML is not indented further, so that it can be
-   * copied.
+   * workflows and other names. Suggested YAML is returned unchanged, so that it can be pasted into
+   * the catalog.
    */
   public static List<String> of(Assumptions assumptions, String org) {
     List<String> lines = new ArrayList<>(List.of("What your words mean · " + assumptions.filter()));

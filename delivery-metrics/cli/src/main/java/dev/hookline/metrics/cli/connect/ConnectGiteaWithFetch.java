@@ -40,8 +40,8 @@ final class ConnectGiteaWithFetch extends ConnectSecretCommand.Gitea {
 
   /**
    * Verifies Gitea's URL and API token, and returns them as the connection's {@code api} section.
-   * The stored URL and token are the defaults, but the stored token is never sent to a different
-   * URL.
+   * If the user omits either, the stored value is used, but the stored token is never sent to a
+   * different URL. Returns no section if there is neither a URL nor a token.
    */
   @Override
   protected ObjectNode sections(ConnectSession connection) {

@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.OptionalInt;
 import picocli.CommandLine.Command;
 
-/** The subcommands of {@code connect} for the sources whose history can be imported. */
+/**
+ * The subcommands of {@code connect} for the sources from which Hookline can also fetch data
+ * itself, such as the history of a GitHub repository.
+ */
 public final class ConnectWithImport {
   public static final List<Class<?>> COMMANDS =
       List.of(GitHub.class, GitLab.class, ConnectGiteaWithFetch.class, Jira.class, Git.class);

@@ -86,8 +86,8 @@ public final class AnalyticsBench extends Benchmark {
   private long monorepoSize = 100_000;
 
   /**
-   * The repositories that {@link DeploymentProbe} deploys. There are two, to cover the case of two
-   * active accounts with the same login.
+   * The repositories that {@link DeploymentProbe} deploys. There are two, so that the benchmark
+   * includes two active bot accounts with the same login.
    */
   private final List<TrunkRepository> smallRepositories =
       List.of(new TrunkRepository("small", 1, 1), new TrunkRepository("little", 3, 1));
@@ -172,7 +172,8 @@ public final class AnalyticsBench extends Benchmark {
   }
 
   /**
-   * Measures the CPU time of computing the findings at the end of the history, without JIT warm-up.
+   * Measures the CPU time that this process and ClickHouse need to compute the findings as of
+   * {@link GeneratedHistory#END}. There is no JIT warm-up.
    */
   private void measureFindings(long clickHousePid) {
     worker.pause();
@@ -239,8 +240,9 @@ public final class AnalyticsBench extends Benchmark {
   }
 
   /**
-   * Runs a load in one organisation, and meanwhile measures how long the deployments of another
-   * organisation take to reach the metrics. It ends when the facts of the load are computed.
+   * Runs {@code load}, which inserts objects for {@link #BUSY_ORG}, and waits until their facts are
+   * computed. Meanwhile, measures how long the deployments of the other organisation take to reach
+   * the metrics.
    */
   private void measureBeside(String name, Runnable load, DeploymentProbe probe)
       throws InterruptedException {
@@ -281,10 +283,7 @@ public final class AnalyticsBench extends Benchmark {
     return seconds;
   }
 
-  /**
-   * Reports the latencies from the gateway's 2xx for a deployment until {@code v_changes} showed
-   * it.
-   */
+  /** Reports the median and the maximum of the latencies that {@link DeploymentProbe} measured. */
   private void reportDelays(String name, List<Double> seconds, int goalSeconds) {
     report.atMost(name + " shows, median, s", percentile(seconds, 50), goalSeconds);
     report.add(name + " shows, slowest, s", Collections.max(seconds));

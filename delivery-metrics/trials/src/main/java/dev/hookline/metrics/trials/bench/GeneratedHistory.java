@@ -39,10 +39,7 @@ final class GeneratedHistory {
    */
   private static final long MAX_SEED_EVENTS = 262_500;
 
-  /**
-   * How many copies of the simulated history one INSERT writes. More could exceed the client's
-   * timeout.
-   */
+  /** How many copies of the simulated history one INSERT writes. A larger INSERT could time out. */
   private static final int COPIES_PER_STATEMENT = 5;
 
   private static final int SEED_PEOPLE = 12;

@@ -27,8 +27,8 @@ final class TrunkRepository {
   private long pullRequests;
 
   /**
-   * Creates a repository. Its ids are derived from {@code number}, which should be small and
-   * unique. Each repository thus has its own deploying bot, although all have the login {@code
+   * Creates a repository whose ids are derived from {@code number}, which should be small and
+   * unique. The bot that deploys it also gets its own id, although its login is always {@code
    * github-actions[bot]}.
    */
   TrunkRepository(String name, int number, int services) {
@@ -62,8 +62,9 @@ final class TrunkRepository {
   }
 
   /**
-   * Merges and deploys pull requests until there are {@code number} of them. They are spaced so
-   * that {@code total} pull requests would evenly cover {@link GeneratedHistory#SPAN}.
+   * Merges and deploys pull requests until the repository has {@code number} of them, and inserts
+   * their objects. Their timestamps are spread over {@link GeneratedHistory#SPAN}, assuming that
+   * the repository will have {@code total} pull requests in the end.
    */
   void shipUpTo(long number, long total, ObjectInserter objects) {
     Duration interval = GeneratedHistory.SPAN.dividedBy(total);
@@ -74,7 +75,7 @@ final class TrunkRepository {
     }
   }
 
-  /** Returns the webhooks of a new pull request, up to its merge. */
+  /** Opens, reviews and merges a new pull request, and returns the resulting webhooks. */
   List<Webhook> merge(Instant at) {
     pullRequests++;
     Instant opened = at.minusSeconds(120);

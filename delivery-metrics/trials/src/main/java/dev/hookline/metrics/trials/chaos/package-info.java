@@ -1,4 +1,7 @@
-/** The delivery metrics' fault and check in {@code hookline chaos}. */
+/**
+ * Tests the delivery metrics in {@code hookline chaos}, by killing the worker and verifying the
+ * stored facts.
+ */
 @NullMarked
 package dev.hookline.metrics.trials.chaos;
 

@@ -14,7 +14,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code hookline demo}. */
+/**
+ * The {@code hookline demo} command, which runs the {@link Demo} unless a {@link DemoPlugin}
+ * replaces it.
+ */
 @Command(
     name = "demo",
     description = "Start everything, send simulated webhooks, and audit the result.",

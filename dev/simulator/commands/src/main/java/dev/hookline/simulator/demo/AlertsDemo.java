@@ -31,8 +31,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * Demonstrates that an alert survives a crash of the worker. It triggers an alert, and kills the
- * worker after the receiver has got the request but before it has responded.
+ * Demonstrates that an alert survives a crash of the worker. It triggers an alert that is sent to a
+ * local HTTP server, the receiver, and kills the worker while the worker is waiting for the
+ * response.
  */
 public final class AlertsDemo implements AutoCloseable {
   private static final Duration TIMEOUT = Duration.ofMinutes(5);
@@ -40,7 +41,7 @@ public final class AlertsDemo implements AutoCloseable {
   private final AlertScenario scenario;
   private final Receiver receiver;
 
-  /** Starts the receiver of the alerts. */
+  /** Creates the demo, and starts the HTTP server that receives the alerts. */
   public AlertsDemo(AlertScenario scenario) throws IOException {
     this.scenario = scenario;
     receiver = new Receiver();
@@ -72,7 +73,10 @@ public final class AlertsDemo implements AutoCloseable {
     }
   }
 
-  /** Returns the environment of a stack that sends its alerts to the receiver. */
+  /**
+   * Returns a copy of the environment variables, with the settings that make a stack send its
+   * alerts to this demo's receiver.
+   */
   public Map<String, String> environment(Map<String, String> original) {
     Map<String, String> variables = new HashMap<>(original);
     variables.put(StackSettings.WITH, StackSettings.OUTBOX);

@@ -106,8 +106,9 @@ public final class CheckpointKill {
   }
 
   /**
-   * Returns the id of a checkpoint that the paused ClickHouse is blocking, if there is one. A
-   * checkpoint counts as blocked if it is still in progress 700 ms after it was seen.
+   * Returns the id of a checkpoint newer than {@code after} that the paused ClickHouse is blocking,
+   * if there is one. A checkpoint counts as blocked if it is still in progress 700 ms after it was
+   * seen.
    */
   private FlinkResult<Long> inProgress(long after) {
     FlinkResult<FlinkClient.Checkpoints> checkpoints = flink.checkpoints();
@@ -124,7 +125,10 @@ public final class CheckpointKill {
     return FlinkResult.none("no checkpoint is in progress. " + checkpoints.reason());
   }
 
-  /** Returns a checkpoint's status, such as {@code FAILED}. Flink keeps the last ten. */
+  /**
+   * Returns a checkpoint's status, such as {@code FAILED}. The result has no value for an old
+   * checkpoint, because Flink lists only the last ten.
+   */
   public static FlinkResult<String> status(FlinkClient flink, long checkpoint) {
     FlinkResult<FlinkClient.Checkpoints> checkpoints = flink.checkpoints();
     return checkpoints

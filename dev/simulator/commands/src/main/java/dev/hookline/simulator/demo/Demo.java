@@ -51,7 +51,7 @@ public final class Demo {
   private static final Duration RESPONSE_TIMEOUT = Duration.ofMinutes(5);
   private static final Duration CATCH_UP_TIMEOUT = Duration.ofMinutes(5);
 
-  /** How far the clock of a gateway on another machine may be behind. */
+  /** How far the clock of a gateway on another machine may lag behind this machine's clock. */
   private static final Duration MAX_CLOCK_SKEW = Duration.ofMinutes(5);
 
   /** The kinds of invalid request that the demo sends, and that the gateway must refuse. */

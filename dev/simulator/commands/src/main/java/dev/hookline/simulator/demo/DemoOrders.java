@@ -22,8 +22,8 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * Generates the order events of the demo's shop, which is a custom source, and creates and checks
- * the tables that sum them. The source's name is not that of any real sender.
+ * Generates the order events of the demo's fictional shop, which is a custom source. It also
+ * creates the tables that sum the shop's revenue, and computes the revenue that they should show.
  */
 public final class DemoOrders {
   static final String SOURCE = "custom-demo-shop";
@@ -67,7 +67,7 @@ public final class DemoOrders {
     return 990 + order * 37 % 101 * 100;
   }
 
-  /** Returns the ids of the events that earlier runs have sent. */
+  /** Returns the ids of the shop's events that are already in ClickHouse. */
   static List<String> stored(ClickHouseClient analyst) {
     return analyst.strings(
         Sql.of("SELECT event_id FROM v_events WHERE source = {source:String}")
@@ -76,7 +76,9 @@ public final class DemoOrders {
 
   /**
    * Returns the expected revenue in cents, which is the sum of the payments that this run and
-   * earlier runs have sent.
+   * earlier runs have sent. Refunds are not subtracted.
+   *
+   * @param earlier the ids of the events that earlier runs have sent
    */
   static long sentCents(List<String> earlier, SenderHistory history) {
     return Stream.concat(earlier.stream(), history.acknowledged().stream())

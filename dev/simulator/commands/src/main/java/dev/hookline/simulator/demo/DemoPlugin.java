@@ -15,8 +15,8 @@ import java.util.ServiceLoader;
 public interface DemoPlugin {
 
   /**
-   * Lets the plugin replace the standard demo if its options ask for that. Returns true if it has
-   * run its own demo.
+   * Runs the plugin's own demo if the plugin's command-line options ask for it. Returns true if it
+   * did, in which case the standard demo is skipped.
    */
   default boolean runInstead(
       CliContext context, InstallationOption installation, boolean exit, boolean json)
@@ -31,7 +31,10 @@ public interface DemoPlugin {
   default void awaitResults(Installation installation, Terminal terminal)
       throws InterruptedException {}
 
-  /** Prints results after the verdict. */
+  /**
+   * Prints the application's own results, below the summary that says whether the demo passed. Not
+   * called with {@code --installation}.
+   */
   default void printResults(Installation installation, Terminal terminal) {}
 
   /** Returns the commands that the demo suggests at its end, without the program's name. */

@@ -14,8 +14,8 @@ import java.util.List;
 record DemoReport(ObjectNode json, List<String> failedAuditFields) {
 
   /**
-   * The JSON field that says whether the kill hit a checkpoint. It is absent if the demo had no
-   * TaskManager to kill.
+   * The JSON field that says whether the TaskManager was killed during a checkpoint. It is absent
+   * with {@code --installation}, because the demo then kills nothing.
    */
   static final String KILLED_IN_CHECKPOINT = "checkpoint_in_progress_at_kill";
 

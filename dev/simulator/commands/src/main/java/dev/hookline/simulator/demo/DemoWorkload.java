@@ -33,8 +33,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Supplies the deliveries of one demo run, oldest first. It sends only those webhooks of the
  * simulated company that are not stored yet, so a later run continues the company's history instead
- * of duplicating it. If there are too few of them, it pads the run with pings, which change no
- * object.
+ * of duplicating it. If too few webhooks are left, it pads the run with GitHub {@code ping} events,
+ * which affect no pull request, issue or other object.
  */
 public final class DemoWorkload implements Supplier<ScheduledDelivery> {
 

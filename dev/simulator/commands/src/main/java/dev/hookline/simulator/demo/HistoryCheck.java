@@ -23,7 +23,9 @@ record HistoryCheck(Set<String> lost, Set<String> unexpected) {
       WHERE received_at >= {start:DateTime64(3, 'UTC')}
       """;
 
-  /** Compares the history with the rows that were received since {@code start}. */
+  /**
+   * Compares the deliveries that were sent with the rows that were received since {@code start}.
+   */
   static HistoryCheck read(SenderHistory history, ClickHouseClient analyst, Instant start) {
     String identities = analyst.text(Sql.of(STORED_IDENTITIES).bind("start", start), "TSV");
     return compare(history, identities.lines().collect(Collectors.toSet()));

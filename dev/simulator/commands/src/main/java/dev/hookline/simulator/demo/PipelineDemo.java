@@ -23,8 +23,8 @@ public final class PipelineDemo implements DemoPlugin {
   }
 
   /**
-   * Returns two different bodies with the same delivery id. The job rejects the second as a
-   * conflict, which triggers the {@code data-incomplete} rule.
+   * Returns a scenario that sends two different bodies with the same delivery id. The job rejects
+   * the second as a conflict, which triggers the {@code data-incomplete} rule.
    */
   @Override
   public AlertScenario alertScenario() {

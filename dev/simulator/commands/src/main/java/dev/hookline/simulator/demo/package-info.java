@@ -1,4 +1,4 @@
-/** The demos. They use only public ports and process signals. */
+/** The demos, which drive Hookline from the outside, through its ports and with process signals. */
 @NullMarked
 package dev.hookline.simulator.demo;
 

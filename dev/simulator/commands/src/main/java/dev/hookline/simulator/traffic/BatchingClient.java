@@ -13,9 +13,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
 /**
- * Combines {@link Sender#NDJSON} requests to the same path into one batch, in random order. Each of
- * these requests completes with the response to its batch. Other requests are sent immediately.
- * Thread-safe.
+ * Combines {@link Sender#NDJSON} requests to the same path into one request, with their bodies in
+ * random order. Each original request completes with the response to its batch. Requests of other
+ * content types are sent immediately. Thread-safe.
  */
 final class BatchingClient {
 
@@ -26,8 +26,10 @@ final class BatchingClient {
   private final Map<String, Batch> openBatches = new HashMap<>();
 
   /**
-   * Creates a client that sends each batch once {@code afterLinger} runs the batch's task, so the
-   * executor's delay is the linger time.
+   * Creates a client.
+   *
+   * @param afterLinger an executor that runs tasks after a delay; a batch collects requests for
+   *     that long before it is sent
    */
   BatchingClient(WebhookClient client, Executor afterLinger) {
     this.client = client;

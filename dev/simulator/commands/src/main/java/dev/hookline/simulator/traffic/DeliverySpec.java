@@ -51,7 +51,10 @@ public record DeliverySpec(
     contributions = Map.copyOf(contributions);
   }
 
-  /** Creates the spec of a JSON delivery without event time and person. */
+  /**
+   * Creates the spec of a JSON delivery that has no event time and counts towards no person's
+   * hourly activity.
+   */
   public static DeliverySpec of(OutgoingDelivery delivery, Expectation expectation) {
     String hash = ContentHash.of(delivery.body());
     return new DeliverySpec(

@@ -15,7 +15,7 @@ public final class GitHubExampleReader {
 
   private GitHubExampleReader() {}
 
-  /** Reads all examples in their order, and downloads them first if they are not cached. */
+  /** Reads all examples, always in the same order. Downloads them first if they are not cached. */
   public static List<GitHubExample> readAll() {
     Path index = NpmPackage.OCTOKIT_WEBHOOKS_EXAMPLES.fetch().resolve("api.github.com/index.json");
     List<GitHubExample> examples = new ArrayList<>();

@@ -44,7 +44,10 @@ public final class HistoryLog implements AutoCloseable {
     }
   }
 
-  /** Records a delivery before its first attempt. Idempotent. */
+  /**
+   * Records a delivery before its first attempt. Does nothing if a delivery with the same identity
+   * is already recorded.
+   */
   public synchronized void spec(DeliverySpec spec) {
     if (specs.putIfAbsent(spec.identity(), spec) == null) {
       write("intent", mapper.valueToTree(spec));

@@ -13,7 +13,9 @@ public enum InvalidRequest {
   WRONG_SIGNATURE(401),
   NO_SIGNATURE(401),
   SHORT_SIGNATURE(401),
-  /** A valid signature, but sent in Jira's signature header for GitHub, or the other way round. */
+  /**
+   * A GitHub request whose valid signature is in Jira's signature header, or the other way round.
+   */
   SIGNED_LIKE_THE_OTHER_SOURCE(401),
   BROKEN_JSON(400),
   NO_BODY(400),

@@ -18,16 +18,17 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntPredicate;
 
 /**
- * Sends deliveries to the gateways in turn, and records each attempt in a {@link HistoryLog}. A
- * delivery is retried with backoff, for up to {@link #MAX_ATTEMPTS} attempts, until it gets a final
- * response: a 2xx, or a 4xx other than 408 and 429. Non-blocking and thread-safe.
+ * Sends deliveries to the gateways, and records each attempt in a {@link HistoryLog}. A delivery is
+ * retried with backoff, each time at the next gateway, until it gets a final response: a 2xx, or a
+ * 4xx other than 408 and 429. It is abandoned after at most {@link #MAX_ATTEMPTS} attempts.
+ * Non-blocking and thread-safe.
  */
 public final class Sender implements AutoCloseable {
 
   /**
-   * The content type that marks a request as an element of a batch. Such a request cannot be
-   * authenticated by a signature of its body. Each element has its own backoff, so retries are
-   * regrouped into different batches.
+   * The content type of a request that is not sent on its own, but as one line of a batch. Such a
+   * request cannot use a body signature, because the batch has a different body. Each request has
+   * its own backoff, so its retry may join a different batch.
    */
   public static final String NDJSON = "application/x-ndjson";
 
@@ -78,8 +79,9 @@ public final class Sender implements AutoCloseable {
   }
 
   /**
-   * Sets a health check for the gateways, as a load balancer has. If it returns false for a
-   * gateway's number, which starts at 1, the attempt goes to the next gateway.
+   * Sets a health check for the gateways, as a load balancer has. The check receives a gateway's
+   * number, starting at 1. If it returns false, the attempt goes to the next gateway, which is not
+   * checked.
    */
   public Sender rotatingOver(IntPredicate gatewayTest) {
     this.inRotation = gatewayTest;

@@ -20,7 +20,10 @@ public final class SenderHistory {
     this.attempts = attempts;
   }
 
-  /** Creates a history. Each event identity needs exactly one {@link DeliverySpec}. */
+  /**
+   * Creates a history from the deliveries' specs and their attempts. Fails if two specs have the
+   * same event identity, or if an attempt has no spec.
+   */
   public static SenderHistory of(List<DeliverySpec> specs, List<Attempt> attempts) {
     Map<String, DeliverySpec> byIdentity = new LinkedHashMap<>();
     for (DeliverySpec spec : specs) {
@@ -38,7 +41,7 @@ public final class SenderHistory {
     return new SenderHistory(byIdentity, attemptsOf);
   }
 
-  /** Returns the spec of an identity; empty if the history does not have the identity. */
+  /** Returns the spec of the event with the given identity, or empty if the event is unknown. */
   public Optional<DeliverySpec> spec(String identity) {
     return Optional.ofNullable(specs.get(identity));
   }

@@ -82,9 +82,9 @@ public final class Traffic implements AutoCloseable {
   }
 
   /**
-   * Sends the deliveries that were deferred to the end, and waits until every delivery has its
-   * final response. After the timeout it abandons the unfinished deliveries, which takes additional
-   * time.
+   * Waits until every delivery has been sent and has its final response. Deliveries and duplicates
+   * that are scheduled for the end are sent by this method. After the timeout it closes the sender
+   * and abandons the unfinished deliveries, so it can return later than the timeout.
    *
    * @return the number of abandoned deliveries
    */

@@ -1,4 +1,4 @@
-/** Sends signed deliveries as a provider would, with retries, and records the history. */
+/** Sends signed deliveries as a provider would, with retries, and records every attempt. */
 @NullMarked
 package dev.hookline.simulator.traffic;
 

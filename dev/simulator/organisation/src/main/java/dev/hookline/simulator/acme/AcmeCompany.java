@@ -92,7 +92,7 @@ final class AcmeCompany {
   }
 
   /**
-   * Returns the name for a new branch, made unique by a counter. The demo omits the counter,
+   * Appends a counter to a branch name to make it unique. The demo leaves the name unchanged,
    * because it merges every branch and so can reuse names.
    */
   String branchName(String name) {
@@ -104,8 +104,9 @@ final class AcmeCompany {
   }
 
   /**
-   * Schedules one task at a random time within the service's next interval, and repeats this for
-   * each following interval. One task per interval gives every quarter a similar number of tasks.
+   * Schedules a service's tasks from the given time on. Working time is divided into equal
+   * intervals, and one task starts at a random time in each, so that every quarter has a similar
+   * number of tasks.
    */
   private void scheduleWork(AcmeService service, Instant from, List<WorkTopic> unusedTopics) {
     int seconds = (int) (Scheduler.WORKING_WEEK.toSeconds() / service.profile.tasksPerWeek());

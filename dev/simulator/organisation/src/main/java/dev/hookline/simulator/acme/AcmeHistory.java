@@ -32,20 +32,21 @@ public final class AcmeHistory {
   public static final String TICKET = "SHOP-78";
 
   /**
-   * The length of the history in weeks, which covers the web page's default period and the period
-   * before it.
+   * The number of weeks that the history goes back. It is long enough for the web page's default
+   * period and the period before it.
    */
   static final int WEEKS = 28;
 
   /**
-   * The random seed, chosen so that only the story, and not chance, changes a service's metrics
-   * noticeably.
+   * The random seed. It was chosen so that no service's metrics shift noticeably by chance, which
+   * would distract from the demo's story.
    */
   private static final long SEED = 3;
 
   /**
    * The date from which all ids are derived: the Tuesday of the week in which the demo first ran.
-   * Hookline 0.1.0 used the Monday instead. If the date is a Monday, the history uses that
+   *
+   * <p>It is the Monday if that first run used Hookline 0.1.0. The history then keeps that
    * version's shorter deployment freeze, so that it matches the webhooks that are already stored.
    */
   private final LocalDate idDay;

@@ -21,7 +21,8 @@ final class AcmeService {
   final @Nullable JiraProject jira;
 
   /**
-   * The person who reviews everybody else's pull requests, or null if the team shares the reviews.
+   * The person who reviews all pull requests except their own, or null if the team shares the
+   * reviews.
    */
   @Nullable User codeOwner;
 

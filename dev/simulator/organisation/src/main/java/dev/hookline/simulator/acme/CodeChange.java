@@ -10,7 +10,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Simulates one pull request, from its first commit to its merge. */
+/** Simulates one pull request, from its first commit until it is merged or closed. */
 final class CodeChange {
 
   private static final double ASSISTED_SHARE = 0.11;

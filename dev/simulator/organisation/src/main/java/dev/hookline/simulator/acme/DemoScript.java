@@ -54,9 +54,9 @@ final class DemoScript {
       """;
 
   /**
-   * One outage per line, with the columns week, service, recovery, cause, symptom and fix. Each of
-   * these services fails once per quarter, so that no change in a failure rate distracts from the
-   * story.
+   * One outage per line, with the columns week, service, recovery, cause, symptom and fix. Each
+   * listed service fails once per quarter, which keeps its failure rate steady and the attention on
+   * the slow reviews of {@code payments}.
    */
   private static final String OUTAGES =
       """
@@ -80,7 +80,12 @@ final class DemoScript {
     this.start = start;
   }
 
-  /** Adds the services to the company, and schedules everything that happens. */
+  /**
+   * Adds the services to the company, and schedules everything that happens.
+   *
+   * @param freezeBeforeLastWeek how long before the Tuesday of the history's last full week the
+   *     deployment freeze of {@code warehouse} begins
+   */
   void schedule(Duration freezeBeforeLastWeek) {
     SERVICES.lines().map(ServiceProfile::parse).forEach(this::addService);
     company.scheduleWork();
@@ -143,8 +148,8 @@ final class DemoScript {
   }
 
   /**
-   * Schedules a deployment freeze of {@code warehouse} for a stocktake, so that the service appears
-   * stalled on whichever day the demo runs.
+   * Schedules a deployment freeze of {@code warehouse} for a stocktake. It lasts through the week
+   * of the demo's first run, so that the service appears stalled on any day of that week.
    */
   private void scheduleFreeze(Duration beforeLastWeek) {
     AcmeService warehouse = company.service("warehouse");

@@ -40,8 +40,9 @@ final class Deployer {
   }
 
   /**
-   * Schedules a deployment unless one is already pending. It will ship everything that has been
-   * merged by the time it starts.
+   * Schedules a production deployment unless one is already pending. It will ship everything that
+   * has been merged by the time it starts. If the company has a staging environment, the current
+   * head is deployed there immediately.
    */
   void schedule(Instant at) {
     if (isScheduled) {

@@ -28,8 +28,8 @@ final class Noise {
   private final User person;
 
   /**
-   * Creates the background events for one service. The other services get no additional workflows,
-   * because every webhook makes the demo slower.
+   * Creates a generator that runs the housekeeping workflows in the given service's repository. The
+   * other repositories get none, because every webhook makes the demo slower.
    */
   Noise(AcmeService service) {
     this.company = service.company;

@@ -82,7 +82,10 @@ public final class OrganisationHistory {
     return this;
   }
 
-  /** Adds small workflows, epics and an archived repository. Needs a span of a week or more. */
+  /**
+   * Adds events that the delivery metrics must ignore: housekeeping workflows, epics and an
+   * archived repository. Needs a span of a week or more.
+   */
   public OrganisationHistory withNoise() {
     hasNoise = true;
     return this;

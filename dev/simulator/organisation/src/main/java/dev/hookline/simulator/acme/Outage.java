@@ -15,7 +15,7 @@ final class Outage {
   }
 
   /**
-   * The titles of an outage.
+   * The titles of the pull requests and the incident issue that an outage creates.
    *
    * @param cause the title of the faulty change
    * @param symptom the title of the incident
@@ -38,7 +38,7 @@ final class Outage {
     this.titles = titles;
   }
 
-  /** Opens the pull request of the faulty change. */
+  /** Opens the pull request of the faulty change, which sets off the rest of the outage. */
   void start(Instant at) {
     author = scheduler.pick(service.team);
     faultyChange = change(titles.cause()).onMerged(this::deployFaultyChange);

@@ -1,12 +1,14 @@
 package dev.hookline.simulator.acme;
 
 /**
- * How the company uses GitHub and Jira.
+ * How the simulated company uses GitHub and Jira.
  *
- * @param isVaried whether it also has draft pull requests, review comments, all merge methods,
- *     reopened pull requests and tickets, builds of {@code main}, and a staging environment
- * @param botShare the share of tasks that Dependabot does, and also the share that agents do
- * @param shareWithoutTicket the share of small tasks that have no ticket
+ * @param isVaried whether the company goes beyond the demo's minimal workflow, with draft pull
+ *     requests, review comments, all merge methods, reopened pull requests and tickets, builds of
+ *     {@code main}, and a staging environment
+ * @param botShare the share of tasks that Dependabot does; AI coding agents do the same share of
+ *     the remaining tasks
+ * @param shareWithoutTicket the probability that a task with a single pull request has no ticket
  */
 record Practices(boolean isVaried, int jobsPerBuild, double botShare, double shareWithoutTicket) {
 

@@ -58,7 +58,7 @@ final class Scheduler {
     return step != null;
   }
 
-  /** Returns a duration that is between half and twice the median in 19 of 20 cases. */
+  /** Returns a random duration, which is between half and twice the median 95% of the time. */
   Duration randomDuration(Duration median) {
     return Duration.ofSeconds((long) (median.toSeconds() * Math.exp(0.35 * random.nextGaussian())));
   }

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  *     is in a monorepo
  * @param jiraProject null if the team uses GitHub's issues
  * @param language the extension of the service's files
- * @param deployHours working hours from a merge to the deployment
+ * @param deployHours the median number of working hours from a merge to the deployment
  * @param parts the names of the service's components, which appear in ticket titles
  */
 record ServiceProfile(
@@ -45,7 +45,7 @@ record ServiceProfile(
     return !repository.equals(name);
   }
 
-  /** Returns the path of the file that implements a part. */
+  /** Returns the path of the source file for a part of the service, such as its refund API. */
   String file(String part) {
     String directory = isInMonorepo() ? "apps/" + name + "/" : "src/";
     return directory + WorkTopic.slug(part) + "." + language;

@@ -11,7 +11,8 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Simulates the work on one topic, which is a sequence of pull requests and optionally a ticket.
+ * Simulates the work on one {@link WorkTopic}: an optional ticket, followed by one or more pull
+ * requests in sequence.
  */
 final class WorkItem {
 

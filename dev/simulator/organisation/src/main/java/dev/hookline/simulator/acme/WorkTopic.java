@@ -66,8 +66,8 @@ record WorkTopic(String type, String summary, List<String> changes, String part)
       """;
 
   /**
-   * One epic per line, followed by the keywords that assign a ticket to it if they occur in the
-   * ticket's summary. {@link Noise} creates the epics.
+   * The epics, each as its title followed by keywords. A ticket belongs to the first epic that has
+   * a keyword in the ticket's summary. {@link Noise} creates the epics in Jira.
    */
   static final List<String> EPICS =
       List.of(

@@ -1,9 +1,10 @@
 /**
- * The simulated company. It drives the objects of {@link dev.hookline.simulator.organisation}.
+ * Simulates the daily work of a company, using the GitHub and Jira objects of {@link
+ * dev.hookline.simulator.organisation}.
  *
- * <p>{@link dev.hookline.simulator.acme.AcmeHistory} gives the company the demo's services and
- * story. {@link dev.hookline.simulator.acme.OrganisationHistory} gives it any size, for tests and
- * benchmarks.
+ * <p>{@link dev.hookline.simulator.acme.AcmeHistory} generates the demo's webhooks. {@link
+ * dev.hookline.simulator.acme.OrganisationHistory} generates those of a company of any size, for
+ * tests and benchmarks.
  *
  * <p>A later run of the demo recognizes stored webhooks by their delivery ids. A change to this
  * package must therefore keep the order in which the demo's history draws random numbers and

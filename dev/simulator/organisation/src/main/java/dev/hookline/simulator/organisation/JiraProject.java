@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /** A simulated project in Jira Cloud, in which issues can be created. */
 public final class JiraProject {
 
-  /** The epic of an issue, or the story of a sub-task. */
+  /** An issue's parent: the epic that it belongs to or, for a sub-task, its story. */
   public record Parent(String key, String summary) {}
 
   private final SimulatedOrganisation organisation;

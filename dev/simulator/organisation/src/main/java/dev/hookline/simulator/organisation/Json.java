@@ -9,8 +9,8 @@ import java.util.Collection;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes a JSON object. The methods take alternating names and values, as {@code Map.of} does.
- * Times are written as GitHub does, in whole seconds.
+ * Builds a JSON object. The methods take alternating names and values, as {@code Map.of} does.
+ * Times are written in GitHub's format, ISO 8601 in whole seconds.
  */
 final class Json {
 

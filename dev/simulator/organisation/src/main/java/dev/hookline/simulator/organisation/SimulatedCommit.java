@@ -49,7 +49,7 @@ public final class SimulatedCommit {
     return sha;
   }
 
-  /** Returns the same change under another id, as after a rebase. */
+  /** Returns a copy of this commit with another SHA, as a rebase creates. */
   SimulatedCommit copy(String newSha) {
     return new SimulatedCommit(newSha, author, authoredAt, files)
         .message(message)
@@ -57,8 +57,8 @@ public final class SimulatedCommit {
   }
 
   /**
-   * Marks the commit as pushed, and returns its entry for a push webhook. {@code distinct} is true
-   * only for the commit's first push.
+   * Marks the commit as pushed, and returns its entry for a push webhook. The entry's {@code
+   * distinct} field is true only for the commit's first push.
    */
   Json pushed(String repositoryUrl) {
     Json signature = author.signature();

@@ -16,7 +16,7 @@ public final class SimulatedOrganisation {
   /** The start of the id range. Like GitHub's newer ids, it does not fit into 32 bits. */
   private static final long FIRST_ID = 5_000_000_000L;
 
-  /** The largest id of an organisation. */
+  /** The largest id that may be passed to the constructor. */
   public static final long MAX_ID = 10_000_000;
 
   private static final long IDS_PER_ORGANISATION = 100_000_000L;
@@ -52,7 +52,10 @@ public final class SimulatedOrganisation {
     this.actions = bot("github-actions[bot]");
   }
 
-  /** Returns the id of the organisation that owns an object, such as a repository. */
+  /**
+   * Returns which organisation owns an object, such as a repository. The result is the id that was
+   * passed to that organisation's constructor, not the one in its webhooks.
+   */
   public static long ownerOf(long objectId) {
     return (objectId - FIRST_ID) / IDS_PER_ORGANISATION;
   }
@@ -85,8 +88,8 @@ public final class SimulatedOrganisation {
   }
 
   /**
-   * Skips this many ids, so that the objects created afterwards have different ids than in another
-   * run.
+   * Advances the id counter. Two runs that skip different amounts can share the objects created so
+   * far, but get different ids for the later ones.
    */
   public void skipIds(long count) {
     lastId += count;

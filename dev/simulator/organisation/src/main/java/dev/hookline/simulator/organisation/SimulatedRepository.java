@@ -107,7 +107,7 @@ public final class SimulatedRepository {
   }
 
   /**
-   * Opens a pull request from a pushed branch into any base.
+   * Opens a pull request from an already pushed branch into the given base branch.
    *
    * @param message the title in its first line, followed by the body
    */
@@ -134,7 +134,7 @@ public final class SimulatedRepository {
     return issue;
   }
 
-  /** Starts a deployment, which has no status yet. */
+  /** Starts a deployment of a commit of the default branch. It has no status yet. */
   public SimulatedDeployment deploy(Instant at, String environment, String sha) {
     return deploy(at, environment, sha, defaultBranch);
   }

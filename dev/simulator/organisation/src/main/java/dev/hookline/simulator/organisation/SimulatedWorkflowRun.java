@@ -40,7 +40,7 @@ public final class SimulatedWorkflowRun {
   }
 
   /**
-   * Ends the attempt.
+   * Completes the run's current attempt, but not its jobs.
    *
    * @param conclusion such as {@code success}, {@code failure} or {@code cancelled}
    */

@@ -7,8 +7,8 @@ import java.time.Instant;
  *
  * @param source {@code github} or {@code jira}
  * @param eventType such as {@code pull_request} or {@code jira:issue_created}
- * @param deliveryId a UUID; the same history gives the same ids
- * @param at when the change happened
+ * @param deliveryId a UUID, which stays the same when the simulation is repeated
+ * @param at when the event happened
  * @param body JSON in UTF-8; the array is not copied
  */
 public record Webhook(

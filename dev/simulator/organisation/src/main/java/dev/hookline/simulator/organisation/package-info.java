@@ -1,9 +1,10 @@
 /**
  * A simulated organisation. Its objects (repositories, pull requests, deployments, Jira issues)
- * keep their state, and each change sends one webhook as GitHub or Jira would.
+ * keep their state, and send webhooks when they change, as GitHub or Jira would.
  *
- * <p>Methods take the acting user first, then the time, and then the details. The bodies contain
- * only the fields that the delivery metrics need, with the providers' names, types and nesting.
+ * <p>Most methods take the acting user first, then the time, and then the details. The webhook
+ * bodies contain only the fields that the delivery metrics need, with the providers' names, types
+ * and nesting.
  */
 @NullMarked
 package dev.hookline.simulator.organisation;

@@ -32,7 +32,7 @@ public final class Receiver implements AutoCloseable {
     int respond(Received request, Headers responseHeaders) throws IOException, InterruptedException;
   }
 
-  /** Listens on a free port, and responds 200. */
+  /** Starts the server on a free local port. By default, it answers every request with 200. */
   public Receiver() throws IOException {
     server.createContext("/", this::handle);
     server.setExecutor(threads);

@@ -9,9 +9,9 @@ import java.nio.file.Path;
 import java.util.Objects;
 
 /**
- * Deletes the data of derived tables if it prevents the embedded engine from starting. Each refresh
- * creates a new table, whose files a full disk or a power cut can leave corrupt. Deleting them is
- * safe, because the rows can be recomputed.
+ * Deletes the data of all derived tables after the embedded ClickHouse has failed to start. Their
+ * files are a likely cause, because each refresh writes a new table, which a full disk or a power
+ * cut can leave corrupt. Deleting them is safe, because the rows can be recomputed.
  */
 final class DerivedTableCleanup {
   private DerivedTableCleanup() {}

@@ -77,10 +77,10 @@ public final class EmbeddedClickHouse extends ProcessService implements ClickHou
 
   /**
    * Starts ClickHouse as a component of a stack, and waits until it responds. The users' grants
-   * cover the database {@code hookline}. Downloads the engine if it is not in the cache.
+   * apply to the {@code hookline} database. Downloads the engine if it is not in the cache.
    *
    * @param port the port on 127.0.0.1; 0 to choose a free port, which later starts reuse
-   * @param backups an absolute folder, or an http(s) URL of S3
+   * @param backups where backups are stored: an absolute directory, or an http(s) URL of S3
    * @param sync whether to sync a part to disk before acknowledging its insert
    * @throws dev.hookline.standalone.servers.StandaloneException if it does not respond within
    *     {@link #START_TIMEOUT}
@@ -103,8 +103,8 @@ public final class EmbeddedClickHouse extends ProcessService implements ClickHou
 
   /**
    * Starts ClickHouse on a free port for tests and benchmarks, which create databases of their own.
-   * The writer has all privileges, and the other users' grants apply to every database. Unlike in a
-   * stack, the analyst can read payloads, and inserts are not synced to disk.
+   * The writer user has all privileges, and the other users' grants apply to every database. Unlike
+   * in a stack, the analyst can read payloads, and inserts are not synced to disk.
    *
    * @param directory holds the data and the log; created if missing
    */

@@ -16,10 +16,10 @@ import java.util.stream.Stream;
  * directory that contains {@code conf/config.xml}, and the directory or S3 URL for backups.
  *
  * <p>Like {@code clickhouse local}, the library executes a list of query files and then shuts down,
- * so it is given three files. The first runs {@code conf/workloads.sql}, if that exists, starts the
- * HTTP listener, and finally creates the second file. The second file only detects a failed start,
- * because the library continues after a failed statement but exits if a query file is missing. The
- * third is a pipe that stays open until SIGTERM, which keeps the server running.
+ * so it is given three files. The first runs {@code conf/workloads.sql} if that exists, starts the
+ * HTTP listener, and finally creates the second file. If the first file fails, the second is
+ * therefore missing, which makes the library exit; a failed statement alone would not. The third is
+ * a pipe that keeps the server running by staying open until SIGTERM.
  */
 public final class EmbeddedClickHouseMain {
   private static final long SHUTDOWN_TIMEOUT_SECONDS = 10;

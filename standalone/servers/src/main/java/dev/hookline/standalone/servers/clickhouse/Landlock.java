@@ -11,7 +11,7 @@ import java.util.OptionalInt;
 
 /**
  * Sandboxes this process with Landlock, the Linux security module that unprivileged processes can
- * use. It supports only x64, and the constants are from linux/landlock.h.
+ * use. This class supports only x64, and the constants are from linux/landlock.h.
  */
 final class Landlock {
   private static final NativeLibrary LIBC = NativeLibrary.getInstance("c");
@@ -46,7 +46,7 @@ final class Landlock {
    * supports it, outgoing TCP connections are also forbidden, except to the given port.
    *
    * @param readable files and directories; missing ones are ignored
-   * @return false if the kernel does not support Landlock
+   * @return false if the kernel has no Landlock, or only a version that is too old
    */
   static boolean restrict(List<Path> writable, List<Path> readable, OptionalInt port)
       throws IOException {

@@ -11,9 +11,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Converts the migrations that define the users to {@code users.xml}, because the embedded engine
- * cannot run CREATE USER. SQL that it cannot convert is an error, so that no restriction of a user
- * is silently dropped.
+ * Generates ClickHouse's {@code users.xml} from the SQL migrations that define the users, because
+ * the embedded engine cannot run CREATE USER. Unsupported SQL is an error, so that no restriction
+ * of a user is silently dropped.
  */
 final class UsersXml {
   static final List<Password> USERS =

@@ -19,7 +19,10 @@ public final class BrokerLogin {
         .formatted(login(password));
   }
 
-  /** Returns lines for the end of server.properties, where they override earlier lines. */
+  /**
+   * Returns the broker settings that require a login with this password. Append them to
+   * server.properties, so that they override earlier lines.
+   */
   static String brokerProperties(String password) {
     return """
         listener.security.protocol.map=CONTROLLER:SASL_PLAINTEXT,PLAINTEXT:SASL_PLAINTEXT

@@ -9,9 +9,9 @@ import java.net.Socket;
 import java.nio.ByteBuffer;
 
 /**
- * Checks whether a broker is unfenced, with one Metadata request (api key 3, version 0). A fenced
- * broker listens on its port, but refuses to create topics. Written by hand, so that this module
- * needs no Kafka client.
+ * Checks whether a starting broker is ready. An open port is not enough, because a broker that is
+ * still fenced listens but refuses to create topics. The check is one Metadata request (api key 3,
+ * version 0), encoded by hand so that this module needs no Kafka client.
  *
  * @see <a href="https://kafka.apache.org/protocol">the protocol</a>
  */

@@ -18,8 +18,8 @@ import java.util.UUID;
 
 /**
  * A Kafka broker that is also a controller. It accepts records up to 30 MiB and does not create
- * topics automatically. Records confirmed with acks=all survive {@link #kill()}, but not the loss
- * of the machine: Kafka does not force them to disk.
+ * topics automatically. Records acknowledged with acks=all survive {@link #kill()}, but a power cut
+ * can lose them unless the topic sets {@code flush.messages=1}.
  */
 public final class KafkaBroker extends ProcessService {
 

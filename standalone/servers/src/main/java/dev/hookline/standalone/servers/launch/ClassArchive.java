@@ -26,8 +26,9 @@ import java.util.stream.Stream;
  */
 final class ClassArchive {
   /**
-   * How long after the first process has started new processes still record their classes, rather
-   * than build the archive. By then the first processes have loaded most of their classes.
+   * The length of the recording phase, which begins when the first process starts. Processes that
+   * start during it record the classes that they load, and the first one after it builds the
+   * archive.
    */
   private static final Duration RECORDING = Duration.ofSeconds(20);
 
@@ -38,7 +39,7 @@ final class ClassArchive {
   /**
    * Returns the JVM options for a process that runs on the jars in {@code lib}. They make it either
    * record the classes that it loads or use the finished archive. The list is empty if {@code
-   * HOOKLINE_CLASS_ARCHIVES} is not set.
+   * HOOKLINE_CLASS_ARCHIVES} is not set, or if recording is over but no archive exists.
    */
   static List<String> options(Path lib) {
     String archives = System.getenv().getOrDefault("HOOKLINE_CLASS_ARCHIVES", "");

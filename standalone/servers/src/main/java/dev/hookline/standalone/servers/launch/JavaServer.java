@@ -26,7 +26,7 @@ public record JavaServer(String name, Path lib, DataDirectory directory, Path ho
   /**
    * Checks that the component has been built.
    *
-   * @throws StandaloneException if the directory holds no jars
+   * @throws StandaloneException if {@code lib} holds no jars
    */
   public JavaServer {
     requireJars(name, lib);
@@ -44,9 +44,9 @@ public record JavaServer(String name, Path lib, DataDirectory directory, Path ho
   }
 
   /**
-   * Starts the process without waiting.
+   * Starts the process without waiting until it is ready.
    *
-   * @param jvmArgs such as heap sizes
+   * @param jvmArgs JVM options, such as heap sizes
    * @param environment added to the inherited environment
    */
   public ChildProcess start(

@@ -1,4 +1,4 @@
-/** npm packages in the cache directory. */
+/** Downloads npm packages and keeps them in the cache directory. */
 @NullMarked
 package dev.hookline.standalone.servers.npm;
 

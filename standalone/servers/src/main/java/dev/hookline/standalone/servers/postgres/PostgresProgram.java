@@ -29,8 +29,8 @@ record PostgresProgram(Path root, Path bin) {
   private static final Path SYSTEM = Path.of("/");
 
   /**
-   * The uid of {@code nobody}. PostgreSQL is run as this user if we are root, because it refuses to
-   * run as root.
+   * The uid of {@code nobody}. PostgreSQL refuses to run as root, so it is started as this user if
+   * the JVM runs as root.
    */
   private static final int USER = 65_534;
 
@@ -87,7 +87,8 @@ record PostgresProgram(Path root, Path bin) {
   }
 
   /**
-   * Returns a command prefix that runs a program as an unprivileged user, and with its libraries.
+   * Returns the command prefix for running a PostgreSQL executable. It switches to {@code nobody}
+   * if the JVM runs as root, and sets the library path if PostgreSQL was downloaded.
    */
   List<String> launcher(Path data) throws IOException {
     List<String> command = new ArrayList<>();

@@ -28,7 +28,7 @@ public final class PostgresServer extends ProcessService {
 
   /**
    * A shell script that creates the database. It renames the directory into place as its last step,
-   * so that a killed start leaves no partial database.
+   * so that a half-created database is never used if the script is killed.
    */
   private static final String CREATE =
       """
@@ -176,8 +176,8 @@ public final class PostgresServer extends ProcessService {
   }
 
   /**
-   * Returns whether a process belongs to this server. PostgreSQL puts the cluster name into the
-   * title of each of its processes.
+   * Returns whether a process belongs to the PostgreSQL server with the given {@code cluster_name},
+   * which PostgreSQL puts into the title of each of its processes.
    */
   private static boolean belongsTo(ProcessHandle process, String cluster) {
     try {

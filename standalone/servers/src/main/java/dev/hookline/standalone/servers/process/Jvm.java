@@ -11,9 +11,9 @@ public final class Jvm {
   public static final Path JAVA = Path.of(System.getProperty("java.home"), "bin", "java");
 
   /**
-   * JVM options for a fast start. Disabling the optimizing compiler halves the CPU time of the
-   * start, at the cost of more CPU under heavy load. Bytecode verification would make the start a
-   * sixth slower.
+   * JVM options for a fast start. They disable the optimizing compiler, which halves the CPU time
+   * of the start but costs more CPU under heavy load. They also disable bytecode verification,
+   * which would make the start a sixth slower.
    */
   private static final String QUICK_START =
       "-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote";
@@ -34,7 +34,10 @@ public final class Jvm {
 
   private Jvm() {}
 
-  /** Returns {@link #JAVA}, or the {@code java} on the PATH if an update has removed that file. */
+  /**
+   * Returns {@link #JAVA}, or the {@code java} on the PATH if a Java update has removed this JVM's
+   * executable.
+   */
   public static Path installedJava() {
     return Files.isExecutable(JAVA)
         ? JAVA
@@ -43,7 +46,7 @@ public final class Jvm {
   }
 
   /**
-   * Returns the JVM options that all of the stack's processes share. If {@code
+   * Returns the JVM options for the Java processes that the supervisor starts. If {@code
    * HOOKLINE_JVM_OPTIONS} is set, as the launcher script does for {@code up}, its options replace
    * {@link #QUICK_START}.
    */

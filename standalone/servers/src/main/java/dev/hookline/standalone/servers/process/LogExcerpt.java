@@ -21,7 +21,7 @@ final class LogExcerpt {
    * Returns the last 30 lines of a log, but at most 16 KiB. If the file cannot be read, it returns
    * a note saying so.
    *
-   * @param from the byte offset at which this process's output begins
+   * @param from the byte offset at which to start, to skip the output of earlier runs
    */
   static String of(Path log, long from) {
     try (RandomAccessFile file = new RandomAccessFile(log.toFile(), "r")) {

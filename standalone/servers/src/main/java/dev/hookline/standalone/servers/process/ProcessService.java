@@ -11,8 +11,8 @@ import java.time.Duration;
  */
 public abstract class ProcessService implements ManagedService {
   /**
-   * How long a process may take to become ready. It is generous to allow for an overloaded machine;
-   * a process that exits fails its start immediately.
+   * How long a process may take to become ready. It is generous to allow for an overloaded machine.
+   * If the process exits, the start fails without waiting for this timeout.
    */
   public static final Duration START_TIMEOUT = Duration.ofMinutes(8);
 

@@ -10,8 +10,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Starts child processes from a thread that lives as long as the JVM. This is necessary because the
- * parent-death signal is sent when the <em>thread</em> that started the child ends.
+ * Starts child processes from a thread that lives as long as the JVM. This is necessary because
+ * Linux sends the parent-death signal, which kills a {@link ChildProcess}, as soon as the
+ * <em>thread</em> that started the child ends.
  */
 final class ProcessStarter {
   private static final Duration TIMEOUT = Duration.ofMinutes(3);
