@@ -5,12 +5,12 @@ import java.util.Locale;
 /** Formats an exception as one line. */
 public final class FailureLine {
 
-  private static final int MAX_LENGTH = 600;
+  private static final int MAX_LENGTH = 1_000;
 
   private FailureLine() {}
 
   /**
-   * Returns the exception's message as a single line of at most 600 characters. If there is no
+   * Returns the exception's message as a single line of at most 1,000 characters. If there is no
    * message, returns the exception's class name in lower case.
    */
   public static String of(Throwable failure) {

@@ -19,6 +19,6 @@ class FailureLineTest {
 
   @Test
   void truncatesALongMessage() {
-    assertThat(FailureLine.of(new IOException("x".repeat(100_000)))).hasSize(600).endsWith("…");
+    assertThat(FailureLine.of(new IOException("x".repeat(100_000)))).hasSize(1_000).endsWith("…");
   }
 }

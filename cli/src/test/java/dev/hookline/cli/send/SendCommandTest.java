@@ -58,6 +58,13 @@ class SendCommandTest {
   }
 
   @Test
+  void theErrorForAnUnknownSourceSaysHowToDescribeIt() {
+    CommandRun run = send("--source", "nope", "--org", "acme", "--body", body.toString());
+
+    assertThat(run.err()).contains("'nope' is unknown", "hookline connect custom");
+  }
+
+  @Test
   void aBodyIsSignedWithTheConfiguredSecretAndReportedAsJson() throws Exception {
     CommandRun run =
         send(
