@@ -109,8 +109,8 @@ final class StatusTrials {
   }
 
   /**
-   * Runs {@link Mutant#COMPLETE_UNTIL_THE_AUDIT} during a stall that is still too short to be
-   * reported, so that the status is green.
+   * Runs {@link Mutant#COMPLETE_UNTIL_THE_AUDIT}, which reports events that the job has not read
+   * yet as complete. The stall is too short to be reported, so the status is still green.
    */
   private Trial completeUntilTheAudit() {
     List<Violation> control = check(SHORT_STALL, List.of());

@@ -8,8 +8,9 @@ import dev.hookline.clients.clickhouse.Sql;
  * the row's insert block and event identity. It shows the checkers what a user's view would have
  * counted, and exists only in chaos runs.
  *
- * <p>It is read without FINAL and with a {@link MergeBlocker}, so duplicates stay visible. Only
- * duplicates within one insert are removed, and {@code ViewsAgree} finds those.
+ * <p>It is read without FINAL, and a {@link MergeBlocker} prevents merges, so duplicates from
+ * different inserts stay visible. Its ReplacingMergeTree engine still collapses duplicates within
+ * one insert, but {@code ViewsAgree} detects those because they inflate the hourly counts.
  */
 public final class Ledger {
 

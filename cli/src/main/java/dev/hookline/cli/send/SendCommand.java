@@ -32,7 +32,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code hookline send}. */
+/** {@code hookline send}: sends signed test webhooks to the gateway. */
 @Command(
     name = "send",
     description = "Send signed webhooks to the gateway, as a provider would.",

@@ -15,7 +15,8 @@ import java.util.Optional;
 public record ExtractedEvent(Subject subject, Optional<Instant> time, Credit credit) {
 
   /**
-   * Creates a result with only an event time. It names no repository or actor, and counts nothing.
+   * Creates a result that has only an event time, with no repository or actor. The event adds
+   * nothing to the hourly counts.
    */
   public static ExtractedEvent at(Optional<Instant> time) {
     return new ExtractedEvent(new Subject("", 0, "", Actor.NONE, ""), time, Credit.NOTHING);

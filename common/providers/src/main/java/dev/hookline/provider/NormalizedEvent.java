@@ -13,12 +13,13 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * A row of {@code normalized_events}, derived only from its Kafka record. It must not be modified,
- * because it is passed on without copying.
+ * A row of {@code normalized_events}. It is derived only from its Kafka record, except for {@code
+ * time.late()}, which depends on a setting of the job. The payload's byte arrays are shared, so
+ * they must not be modified.
  *
  * @param identity the {@code org}, {@code source} and {@code event_id} columns
- * @param importKeys the {@linkplain EventKey#number numbers} by which {@code hookline import}
- *     recognises that this event is already stored
+ * @param importKeys the {@linkplain EventKey#number hashed keys} that {@code hookline import} uses
+ *     to detect that this event is already stored
  * @param objects the pull requests, issues and other objects that the event describes, which are
  *     stored in their own tables
  */

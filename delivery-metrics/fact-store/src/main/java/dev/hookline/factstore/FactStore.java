@@ -134,8 +134,8 @@ public final class FactStore {
   }
 
   /**
-   * Recomputes the given scopes one at a time, and returns how the stored facts differ. It writes
-   * nothing, and may be called from any thread.
+   * Recomputes the given scopes one at a time, and returns how the stored facts differ. A scope
+   * that cannot be computed is skipped. It writes nothing, and may be called from any thread.
    *
    * @param scopes a subset of {@link #smallScopes}
    */

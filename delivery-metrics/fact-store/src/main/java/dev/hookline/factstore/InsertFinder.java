@@ -82,9 +82,10 @@ final class InsertFinder {
       "SELECT DISTINCT org, scope AS name FROM %s AND toInt64(writer) <> {writer:Int64}";
 
   /**
-   * Finds the scopes that still have facts of an issue which has moved to another project. They
-   * need their own query because a move inserts no object for the old project. New facts are
-   * checked too, because they may be written after the move.
+   * Finds the scopes that still have facts of an issue that has moved to another project. A move
+   * inserts no object for the old project, so the other queries miss its scope. This query checks
+   * the issues with new rows in {@code issues} or {@code fact_issues}, because a fact for the old
+   * project may be written after the move.
    */
   private static final String FORMER_PROJECTS =
       """

@@ -41,8 +41,8 @@ record FindingGroup(Finding main, List<Finding> effects) {
 
   /**
    * Returns the root cause of a finding, or the finding itself if no other one explains it. The
-   * recursion ends, because each step leads either from a team or the organisation to one of its
-   * services, or to a lead time shift or stall of the same subject.
+   * recursion cannot loop, because causes point only one way: from a team or the organisation to
+   * one of its services, and within one subject to its lead time shift or stall.
    */
   private static Finding mainOf(Finding finding, List<Finding> all) {
     Optional<Finding> whole = all.stream().filter(other -> includes(other, finding)).findFirst();

@@ -13,8 +13,8 @@ import java.util.Map;
 /**
  * The test results and the log of one JVM that {@code ./hookline test} has started.
  *
- * @param results the result of each test and JUnit container, such as a class; a failure stays
- *     unless a rerun passed
+ * @param results one result for each test and each JUnit container (such as a test class). A failed
+ *     test is reported as failed unless a rerun passed.
  * @param flaky the tests that failed, and passed when they ran again
  */
 record JvmRun(Path log, List<Result> results, List<Result> flaky) {

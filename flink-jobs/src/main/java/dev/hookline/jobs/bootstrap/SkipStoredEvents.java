@@ -46,7 +46,9 @@ final class SkipStoredEvents extends RichFilterFunction<EncodedEvent> {
       SELECT if(count() = 0, 0, max(kafka_offset) + 1) FROM normalized_events
       WHERE topic_id = {topic_id:String} AND kafka_partition = {partition:Int32} AND kafka_offset >= {from:Int64}""";
 
-  /** Computes the same value as {@link #hash}. */
+  /**
+   * Selects a hash of each stored event in a range of offsets. The hash must match {@link #hash}.
+   */
   private static final String PAGE =
       """
       SELECT reinterpretAsInt64(reverse(substring(

@@ -1,4 +1,4 @@
-/** Converts records to events or rejects. */
+/** Decodes each Kafka record into an event, or into a reject if the record is invalid. */
 @NullMarked
 package dev.hookline.jobs.decode;
 

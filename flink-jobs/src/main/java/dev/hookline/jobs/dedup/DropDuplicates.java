@@ -37,15 +37,15 @@ import org.apache.flink.util.function.SerializableSupplier;
  *
  * <p>A duplicate that was received within the horizon is always detected; see {@link DedupHorizon}.
  * A later one is dropped too, as long as the state still exists. Once the state has expired, the
- * duplicate becomes a second row with the same key and a lower version. This does not change query
- * results, because FINAL keeps the first row. Nor does it change an hourly window, because windows
- * close before the horizon ends, so the duplicate counts as late.
+ * duplicate becomes a second row with a lower version. FINAL keeps only the first row, provided
+ * that both have the same type and time, which are part of the sorting key. Hourly windows do not
+ * change, because they close before the horizon ends, so the duplicate counts as late.
  *
  * <p>If the same webhook sends a different body under the same identity, that is a conflict: the
- * first delivery counts, and the later one is rejected. In two cases a different body is an
- * ordinary duplicate: if it comes from another webhook, because a form webhook and a JSON webhook
- * send different bytes for the same event, and if the record says that the sender changes the body
- * when it retries.
+ * first delivery counts, and the later one is rejected. A different body is an ordinary duplicate
+ * in two cases. Either the record says that the sender changes the body when it retries, or the
+ * body comes from another webhook (a form webhook and a JSON webhook send different bytes for the
+ * same event).
  *
  * <p>The state TTL starts when the first delivery is written. Duplicates do not extend it, so a
  * sender that repeats an event forever cannot keep the state alive. Expired state is never

@@ -67,8 +67,8 @@ final class BatchSplitter {
 
   /**
    * Reads a body that is either one JSON array or a sequence of JSON objects. A bare number at the
-   * top level is refused, because its digits could have been moved there from the timestamp that is
-   * signed together with the body.
+   * top level is refused, because an attacker could have moved its digits there from the signed
+   * timestamp without invalidating the signature.
    */
   private List<Slice> readBody() throws IOException, RefusedDeliveryException {
     try {

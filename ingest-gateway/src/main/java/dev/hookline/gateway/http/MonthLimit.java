@@ -26,8 +26,8 @@ import java.util.function.LongSupplier;
 final class MonthLimit {
 
   /**
-   * The limit. Any period of ten years touches at most eleven calendar years, so a batch can cover
-   * ten years.
+   * The maximum number of different months. It allows a batch to span ten years, which can touch
+   * eleven calendar years.
    */
   static final int MAX_MONTHS = 11 * 12;
 

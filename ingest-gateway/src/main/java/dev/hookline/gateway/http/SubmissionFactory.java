@@ -51,7 +51,11 @@ final class SubmissionFactory {
     return Submission.of(record, OptionalInt.empty());
   }
 
-  /** A redacted form is stored as its JSON, because its other fields could repeat a value. */
+  /**
+   * Returns the JSON to redact: the body itself, or the {@code payload} field of a form-encoded
+   * body. The form's other fields are dropped, because they could contain a copy of a redacted
+   * value.
+   */
   private static byte[] json(Delivery delivery, ContentType contentType)
       throws RefusedDeliveryException {
     try {

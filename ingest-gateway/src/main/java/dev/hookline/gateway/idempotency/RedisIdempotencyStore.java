@@ -44,8 +44,8 @@ public final class RedisIdempotencyStore implements IdempotencyStore {
   private static final Duration OPEN_DURATION = Duration.ofSeconds(1);
 
   /**
-   * The maximum number of calls that wait for Redis. If Redis stalls, the waiting requests all
-   * resume at once, and must then fit into the publisher's queue.
+   * The maximum number of calls that may wait for Redis. When a stall of Redis ends, they all
+   * continue at once, so they must fit into the publisher's queue.
    */
   private static final int MAX_WAITING = 750;
 

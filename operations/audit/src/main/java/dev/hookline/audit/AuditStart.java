@@ -8,12 +8,12 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * The start time of an audit, chosen so that a wrong clock can neither overstate what was audited
- * nor change the order of the audits.
+ * The start time of an audit. It is chosen so that a wrong clock cannot make the audit claim events
+ * that have not arrived yet, or make it sort before an older audit.
  *
  * @param time the earlier of this process's time and ClickHouse's
- * @param order the value of {@code started_at}, by which audits are sorted. It normally equals
- *     {@code time}. If a wrong clock gave a stored audit a later time, it is 1 ms after that time
+ * @param order the value of {@code started_at}, by which audits are sorted: {@code time}, or 1 ms
+ *     after the latest stored audit if that is later
  */
 record AuditStart(Instant time, Instant order) {
 

@@ -42,7 +42,8 @@ public final class PanelParser {
   }
 
   /**
-   * Parses every file in the {@code /panels} directory of the module that contains {@code owner}.
+   * Parses the SQL files in the {@code /panels} directory of the module that contains {@code
+   * owner}.
    */
   public List<Panel> parseAll(Class<?> owner) {
     SqlFiles files = new SqlFiles(owner, "panels");

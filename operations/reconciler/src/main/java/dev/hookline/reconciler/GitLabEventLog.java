@@ -71,8 +71,8 @@ final class GitLabEventLog {
 
   /**
    * Checks a log entry for a gap, and returns whether to read older entries. Reading stops at
-   * {@link #since}, except within a run of failures, which may have begun earlier and disabled the
-   * hook.
+   * {@link #since}, or after {@link #MAX_ENTRIES} entries. If no gap has been found yet, a run of
+   * failures is followed further back, because it may have disabled the hook.
    */
   private boolean visit(GitLabDelivery delivery) {
     Instant at = delivery.deliveredAt();

@@ -85,7 +85,7 @@ public final class Status {
     return texts;
   }
 
-  /** Formats a figure for display. */
+  /** Formats the value of a figure, which must be present, according to its unit. */
   public String text(Figure figure) {
     return format(figure.label(), figures.get(figure));
   }

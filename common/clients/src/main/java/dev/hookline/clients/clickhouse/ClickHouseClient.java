@@ -231,7 +231,7 @@ public final class ClickHouseClient {
   /**
    * Runs a SELECT for an interactive user, with a timeout that the server enforces. Fails if the
    * result exceeds {@link #MAX_ROWS} rows or 4 MiB. A client runs at most four such queries at
-   * once, and additional calls wait.
+   * once; further calls wait, and fail if the timeout expires first.
    *
    * @return an object with {@code meta} (the columns) and {@code data} (an object for each row)
    */

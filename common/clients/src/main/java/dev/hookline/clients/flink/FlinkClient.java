@@ -311,7 +311,10 @@ public final class FlinkClient {
         });
   }
 
-  /** Reads the named metrics of one vertex. Flink's metric ids are {@code subtask.group.name}. */
+  /**
+   * Reads the named metrics of one vertex, given its REST path. Flink's metric ids are {@code
+   * subtask.group.name}.
+   */
   private List<SubtaskMetric> metrics(String vertex, Set<String> names) throws IOException {
     String path = vertex + "/metrics";
     List<String> ids =

@@ -59,7 +59,10 @@ public final class WebhookLog implements AutoCloseable {
     this(kafka, KafkaConfig.CALL_TIMEOUT_MILLIS);
   }
 
-  /** Opens a consumer that gives up after 10 s, for a probe or a task that runs again anyway. */
+  /**
+   * Opens a consumer whose calls time out after 10 s. Use it for health checks and periodic tasks,
+   * which retry on their next run.
+   */
   public static WebhookLog failingFast(KafkaConfig kafka) {
     return new WebhookLog(kafka, KafkaConfig.REQUEST_TIMEOUT_MILLIS);
   }

@@ -88,7 +88,10 @@ final class Selector {
     return value.kind() == JsonValue.Kind.ABSENT || value.kind() == JsonValue.Kind.NULL;
   }
 
-  /** Returns the whole value of the header. */
+  /**
+   * Returns the value of the first of this selector's headers that is present, without applying the
+   * prefix.
+   */
   Optional<String> header(RequestHeaders headers) {
     return names.stream().flatMap(name -> headers.first(name).stream()).findFirst();
   }

@@ -8,9 +8,10 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * Reads the GitHub events that change a team's members: a member was added or removed, left the
- * organisation, or the team was deleted. The payloads have no time, so a change is dated at its
- * receipt, or at 1970 if {@code hookline import} sent it.
+ * Reads the GitHub events that change a team's members: adding or removing a member, removing a
+ * member from the organisation, and deleting the team. The payloads have no timestamp, so the time
+ * of receipt is used. Memberships from {@code hookline import} are dated 1970, because GitHub does
+ * not say when a member joined.
  */
 final class GitHubTeams {
   static final List<String> PATHS =

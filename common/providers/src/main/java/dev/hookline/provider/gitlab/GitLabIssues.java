@@ -94,7 +94,10 @@ final class GitLabIssues {
         .toList();
   }
 
-  /** Returns the value of a scoped label, such as {@code bug} for {@code type::bug}. */
+  /**
+   * Returns the value of a scoped label, such as {@code bug} for the label {@code type::bug} and
+   * the scope {@code type::}.
+   */
   private static Optional<String> scoped(List<String> labels, String scope) {
     return labels.stream()
         .filter(label -> label.regionMatches(true, 0, scope, 0, scope.length()))

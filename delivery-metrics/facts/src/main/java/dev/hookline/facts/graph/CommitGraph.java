@@ -83,7 +83,10 @@ public final class CommitGraph {
     return hashes.get(index);
   }
 
-  /** Returns whether a push, a pull request or an import names this commit. */
+  /**
+   * Returns whether the graph has an edge for this commit, from a push, a pull request or an
+   * import.
+   */
   public boolean isKnown(String sha) {
     return known(sha) != null;
   }

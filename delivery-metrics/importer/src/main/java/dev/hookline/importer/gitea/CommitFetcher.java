@@ -47,7 +47,8 @@ public final class CommitFetcher {
   private final Map<Long, Pause> pausesByRepoId = new HashMap<>();
 
   /**
-   * The pushes whose fetched commits the gateway has accepted, but that are not in ClickHouse yet.
+   * The pushes to skip because their commits were already sent to the gateway, but have not reached
+   * ClickHouse yet.
    */
   private final Set<GiteaPush> inFlight = new HashSet<>();
 

@@ -118,7 +118,6 @@ public record SearchResult(
       @Nullable String reason,
       String summary) {}
 
-  /** Returns whether nothing matches. */
   public boolean foundNothing() {
     return Stream.of(subjects, issues, changes, deployments, incidents, deliveries)
         .allMatch(List::isEmpty);

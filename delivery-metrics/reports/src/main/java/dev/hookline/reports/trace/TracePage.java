@@ -65,7 +65,8 @@ public record TracePage(
   public record Item(String name, String link, String title, Status status, String detail) {}
 
   /**
-   * A titled list of related objects. The note says why the list is empty, or what it leaves out.
+   * A titled list of related objects. The note, which may be empty, says why the list is empty,
+   * what it leaves out, or how its items were found.
    */
   public record Section(String title, List<Item> items, String note) {}
 }

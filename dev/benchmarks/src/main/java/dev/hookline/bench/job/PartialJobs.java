@@ -53,9 +53,9 @@ public final class PartialJobs {
   private PartialJobs() {}
 
   /**
-   * Runs one variant of the job. The arguments are the name of the variant, the job's settings
-   * file, and the number of random event identities with which the variants that start with
-   * generated state fill their deduplication state.
+   * Runs one variant of the job. The arguments are the variant's name, the job's settings file, and
+   * a number of random event identities. Only {@link #WITH_STATE} and {@link #WITH_LITTLE_MEMORY}
+   * use that number, to prefill their deduplication state.
    */
   public static void main(String[] args) throws Exception {
     Configuration settings = WebhookAnalyticsMain.flinkSettings();

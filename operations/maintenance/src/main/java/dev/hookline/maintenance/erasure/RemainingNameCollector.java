@@ -121,8 +121,8 @@ public final class RemainingNameCollector {
   }
 
   /**
-   * Returns whether a short number matches only as part of a longer number. Such matches occur by
-   * chance in ids and timestamps, and would displace the useful examples.
+   * Returns whether the match is a short number inside a longer one, such as 4711 in 1947110. Such
+   * matches occur by chance in ids and timestamps, and would displace the useful examples.
    */
   private static boolean isInLongerNumber(String text, int start, int end) {
     return end - start < MIN_SUBSTRING_DIGITS

@@ -60,8 +60,9 @@ final class Scrubber {
   private final Map<String, Optional<Erasure>> lookups = new HashMap<>();
 
   /**
-   * Creates a scrubber for the given erasures. If a string was erased twice, and only once as an
-   * ordinary {@linkplain Term#isWord word}, it is not treated as an ordinary word.
+   * Creates a scrubber for the given erasures. If two erasures of the same string disagree on
+   * whether it is an ordinary {@linkplain Term#isWord word}, it is not treated as one, so it is
+   * replaced in more places.
    */
   Scrubber(ErasureKey key, Collection<Erasure> erasures) {
     this.key = key;

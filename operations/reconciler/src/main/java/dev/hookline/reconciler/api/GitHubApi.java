@@ -45,7 +45,8 @@ public final class GitHubApi {
   /**
    * Creates a client that authenticates with the configured token or App.
    *
-   * @param org the organisation at GitHub, unless the settings name an owner
+   * @param org the Hookline organisation, whose name is used as the GitHub owner if none is
+   *     configured
    * @param log receives a line for each retry or rate limit
    */
   public GitHubApi(ApiConfig.GitHub config, String org, Sleeper sleeper, Consumer<String> log) {

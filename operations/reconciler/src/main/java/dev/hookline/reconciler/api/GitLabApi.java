@@ -31,7 +31,8 @@ public final class GitLabApi {
   /**
    * Creates a client that authenticates with the configured token.
    *
-   * @param org the group at GitLab, unless the settings name a group
+   * @param org the Hookline organisation, whose name is used as the GitLab group if none is
+   *     configured
    * @param log receives a line for each retry or rate limit
    */
   public GitLabApi(ApiConfig.GitLab config, String org, Sleeper sleeper, Consumer<String> log) {

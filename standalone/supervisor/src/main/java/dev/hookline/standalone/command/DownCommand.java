@@ -13,7 +13,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code hookline down}. */
+/** {@code hookline down}: stops the local stack, and keeps its data. */
 @Command(
     name = "down",
     description = "Stop the local stack and keep its data.",

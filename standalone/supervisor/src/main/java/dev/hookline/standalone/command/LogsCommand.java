@@ -15,7 +15,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code hookline logs}. */
+/** {@code hookline logs}: prints the logs of the local stack's processes. */
 @Command(
     name = "logs",
     description = "Show the end of a component's log.",

@@ -15,7 +15,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code hookline service}. */
+/** {@code hookline service}: prints or installs a systemd unit for the local stack. */
 @Command(
     name = "service",
     description = "Print a systemd user unit that starts the stack at boot.",

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code hookline up}. */
+/** {@code hookline up}: starts the local stack, in the foreground or in the background. */
 @Command(
     name = "up",
     description = "Start the whole stack on this machine.",

@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 public record TableIdentity(
     Shard shard, String id, String uuid, long serverStart, LongSupplier serverClock) {
 
-  /** Returns the current table of a block's shard; empty if the sink no longer lists it. */
+  /** Returns the table on the given shard; empty if the sink no longer has that shard. */
   public static Optional<TableIdentity> find(Shard shard, List<TableIdentity> tables) {
     return shard
         .findIn(tables.stream().map(TableIdentity::shard).toList())

@@ -110,7 +110,11 @@ public final class VerifyingInserter {
     this.unverifiedBeforeMillis = unverifiedBeforeMillis;
   }
 
-  /** Makes one attempt to insert a block, and a second one if it needs a new token. */
+  /**
+   * Inserts a block, unless it is found to be written already. If the server discards the block as
+   * a duplicate although its rows are missing, one call may resend it several times. The caller
+   * retries a failure.
+   */
   public InsertOutcome insert(SealedBlock block) throws InterruptedException {
     if (attempts == null || !attempts.block().equals(block.token())) {
       attempts =
@@ -251,8 +255,9 @@ public final class VerifyingInserter {
   }
 
   /**
-   * Whether the block was certainly written, even though its rows cannot be found. If in doubt,
-   * returns false, because losing a block is worse than writing it twice.
+   * Returns whether the block's rows can be missing only because a merge has replaced, summed or
+   * collapsed them. If in doubt, returns false, because losing a block is worse than writing it
+   * twice.
    */
   private boolean tokenHadPart(TableState state) {
     // On a single server, only a kill or a failed write leaves a token without its part. With

@@ -244,7 +244,10 @@ public final class CommitLog {
         && tables.stream().anyMatch(table -> table.shard().sharesUrlWith(file.shard()));
   }
 
-  /** A forgotten file must not skip the blocks that were sealed after it. */
+  /**
+   * Returns whether an operator has created the skip file for this block. A skip file that is older
+   * than the block is ignored, so that a leftover one cannot skip newer blocks.
+   */
   private boolean skipIfRequested(PendingBlock block) throws IOException {
     Path file = skipFile(block).orElse(null);
     if (file == null

@@ -26,7 +26,9 @@ final class TypedPaths {
 
   private final Map<String, String> types = new HashMap<>();
 
-  /** Rejects a path whose values the sink cannot validate. */
+  /**
+   * Reads the typed paths of a JSON type, and rejects any whose values the sink cannot validate.
+   */
   TypedPaths(ParsedType json) {
     for (String argument : json.arguments()) {
       if (LIMIT.matcher(argument).matches()) {
