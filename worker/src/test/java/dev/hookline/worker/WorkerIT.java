@@ -44,7 +44,7 @@ class WorkerIT extends WorkerFixture {
                       .contains("task reconcile-acme is failing"));
       assertThat(Http.get(address.resolve("/metrics"), TIMEOUT).body())
           .contains(
-              "{task=\"reconcile-acme\",state=\"failing\"} 1", "{task=\"rules\",state=\"off\"} 1");
+              "{state=\"failing\",task=\"reconcile-acme\"} 1", "{state=\"off\",task=\"rules\"} 1");
 
       EventTables tables = new EventTables(SERVERS.clickHouse(), "reconciled");
       await().atMost(TIMEOUT).until(() -> readiness().isUp());
