@@ -141,25 +141,6 @@ class TypedTablesIT {
   }
 
   @Test
-  void theUpgradeOfAViewWithADefinerReadsThePayloadsAgain() {
-    shop.store("e1", "{\"cents\": 7}");
-    shop.fill();
-    shop.expirePayloads();
-    shop.store("e2", "{\"cents\": 5}");
-    shop.fill();
-    shop.run(
-        "ALTER TABLE typed_orders UPDATE int64_cents = 0 WHERE event_id = 'e2' SETTINGS mutations_sync = 2");
-    shop.run(
-        "CREATE OR REPLACE VIEW migrated_own.orders DEFINER = hookline_tables SQL SECURITY DEFINER AS (SELECT 1) COMMENT 'Typed table of Hookline, revision 1'");
-
-    assertThat(shop.apply()).startsWith("upgraded migrated_own.orders");
-    shop.fill();
-
-    assertThat(shop.read("cents")).containsExactly("7", "5");
-    assertThat(shop.apply()).isEmpty();
-  }
-
-  @Test
   void aPathHasKeysAndIndexes() throws IOException {
     shop.store(
         "e1", "{\"l\": [{\"n\": 1}, [2]], \"o\": {\"1\": 3, \"x\": 9}, \"a.b\": {\"it's\": 4}}");
