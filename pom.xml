@@ -17,41 +17,26 @@
   </licenses>
 
   <modules>
-    <!-- the pipeline -->
-    <module>ingest-gateway</module>
-    <module>flink-jobs</module>
     <module>sink-clickhouse</module>
     <module>sink-clickhouse-sql</module>
+
+    <module>common</module>
+    <module>ingest-gateway</module>
+    <module>flink-jobs</module>
     <module>clickhouse-schema</module>
     <module>user-tables</module>
-    <module>chaos-tests</module>
-
-    <!-- what else runs -->
+    <module>operations</module>
     <module>worker</module>
     <module>console</module>
     <module>cli</module>
+
     <module>standalone/kafka-jars</module>
     <module>standalone/flink-jars</module>
     <module>standalone/servers</module>
     <module>standalone/supervisor</module>
-
-    <module>operations/status</module>
-    <module>operations/audit</module>
-    <module>operations/maintenance</module>
-    <module>operations/reconciler</module>
-    <module>operations/alerts</module>
-    <module>operations/panels</module>
-
-    <module>common/model</module>
-    <module>common/providers</module>
-    <module>common/config</module>
-    <module>common/clients</module>
-    <module>common/outbox</module>
-
-    <module>dev/simulator/organisation</module>
-    <module>dev/simulator/commands</module>
+    <module>chaos-tests</module>
+    <module>dev/simulator</module>
     <module>dev/test-support</module>
-    <module>dev/test-report</module>
     <module>dev/benchmarks</module>
   </modules>
 
@@ -62,18 +47,6 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <hookline.dist>${maven.multiModuleProjectDirectory}/target/dist</hookline.dist>
-    <!-- The layers. Each lists the modules that its members may use outside their tests. -->
-    <layer.common>dev.hookline:model,dev.hookline:providers,dev.hookline:config,dev.hookline:clients,dev.hookline:outbox</layer.common>
-    <layer.pipeline>${layer.common},dev.hookline:clickhouse-schema,dev.hookline:sink-clickhouse</layer.pipeline>
-    <layer.operations>${layer.common},dev.hookline:clickhouse-schema,dev.hookline:user-tables,dev.hookline:status,dev.hookline:alerts,dev.hookline:audit,dev.hookline:panels,dev.hookline:maintenance,dev.hookline:reconciler</layer.operations>
-    <layer.standalone>${layer.operations},dev.hookline:ingest-gateway,dev.hookline:worker,dev.hookline:console,dev.hookline:cli,dev.hookline:standalone-*</layer.standalone>
-    <layer.dev>dev.hookline</layer.dev>
-    <!-- A module outside common/ names its layer here. The enforcer checks it. -->
-    <hookline.layer>${layer.common}</hookline.layer>
-    <!-- true only in delivery-metrics/ -->
-    <hookline.is.application>false</hookline.is.application>
-    <!-- true in the modules that may depend on gateway, job, worker, console or cli -->
-    <hookline.uses.processes>false</hookline.uses.processes>
     <!-- A failed integration test runs once more, and is listed as a flake if it then passes. Modules that test exactness set 0. -->
     <test.reruns>1</test.reruns>
     <!-- The tags of the first tier's *Test and *IT classes. dev/run-tests selects the same. -->
@@ -138,41 +111,31 @@
       <dependency><groupId>org.eclipse.jetty</groupId><artifactId>jetty-bom</artifactId><version>${jetty.version}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>org.eclipse.jetty.ee10</groupId><artifactId>jetty-ee10-bom</artifactId><version>${jetty.version}</version><type>pom</type><scope>import</scope></dependency>
 
-      <dependency><groupId>dev.hookline</groupId><artifactId>config</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hookline</groupId><artifactId>model</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hookline</groupId><artifactId>providers</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hookline</groupId><artifactId>standalone-servers</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hookline</groupId><artifactId>test-support</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hookline</groupId><artifactId>simulator-organisation</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hookline</groupId><artifactId>outbox</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hookline</groupId><artifactId>clients</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hookline</groupId><artifactId>clickhouse-schema</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hookline</groupId><artifactId>user-tables</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>sink-clickhouse</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hookline</groupId><artifactId>common</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>ingest-gateway</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>flink-jobs</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hookline</groupId><artifactId>status</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hookline</groupId><artifactId>audit</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hookline</groupId><artifactId>panels</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hookline</groupId><artifactId>maintenance</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hookline</groupId><artifactId>reconciler</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hookline</groupId><artifactId>alerts</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hookline</groupId><artifactId>clickhouse-schema</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hookline</groupId><artifactId>user-tables</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hookline</groupId><artifactId>operations</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>worker</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hookline</groupId><artifactId>worker</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>console</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hookline</groupId><artifactId>console</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>cli</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hookline</groupId><artifactId>standalone-servers</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>standalone-supervisor</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hookline</groupId><artifactId>simulator-commands</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hookline</groupId><artifactId>simulator-commands</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
-      <dependency><groupId>dev.hookline</groupId><artifactId>providers</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
-      <dependency><groupId>dev.hookline</groupId><artifactId>outbox</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>dev.hookline</groupId><artifactId>chaos-tests</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hookline</groupId><artifactId>simulator</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hookline</groupId><artifactId>test-support</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hookline</groupId><artifactId>benchmarks</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hookline</groupId><artifactId>common</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>clickhouse-schema</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>user-tables</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
-      <dependency><groupId>dev.hookline</groupId><artifactId>audit</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
-      <dependency><groupId>dev.hookline</groupId><artifactId>maintenance</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
-      <dependency><groupId>dev.hookline</groupId><artifactId>reconciler</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>dev.hookline</groupId><artifactId>operations</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>dev.hookline</groupId><artifactId>worker</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>dev.hookline</groupId><artifactId>console</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>cli</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>dev.hookline</groupId><artifactId>standalone-supervisor</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>dev.hookline</groupId><artifactId>chaos-tests</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
 
       <dependency><groupId>org.apache.flink</groupId><artifactId>flink-streaming-java</artifactId><version>${flink.version}</version></dependency>
       <dependency><groupId>org.apache.flink</groupId><artifactId>flink-clients</artifactId><version>${flink.version}</version></dependency>
@@ -499,46 +462,6 @@
                 </configuration>
               </execution>
               <execution>
-                <id>layers</id>
-                <goals><goal>enforce</goal></goals>
-                <configuration>
-                  <rules>
-                    <bannedDependencies>
-                      <excludes><exclude>dev.hookline</exclude></excludes>
-                      <includes>${hookline.layer},dev.hookline:*:*:*:test</includes>
-                      <message>Outside its tests, a module uses only the modules of its hookline.layer: see the layers in the root pom.xml.</message>
-                    </bannedDependencies>
-                  </rules>
-                </configuration>
-              </execution>
-              <execution>
-                <id>no-application</id>
-                <goals><goal>enforce</goal></goals>
-                <configuration>
-                  <skip>${hookline.is.application}</skip>
-                  <rules>
-                    <bannedDependencies>
-                      <excludes><exclude>dev.hookline.metrics</exclude></excludes>
-                      <message>Nothing outside delivery-metrics/ depends on it, not even in tests. The application adds itself through the interfaces in docs/internals/architecture.md.</message>
-                    </bannedDependencies>
-                  </rules>
-                </configuration>
-              </execution>
-              <execution>
-                <id>no-process</id>
-                <goals><goal>enforce</goal></goals>
-                <configuration>
-                  <!-- The supervisor assembles all processes, and so do the tools that build on it. -->
-                  <skip>${hookline.uses.processes}</skip>
-                  <rules>
-                    <bannedDependencies>
-                      <excludes><exclude>dev.hookline:ingest-gateway</exclude><exclude>dev.hookline:flink-jobs</exclude><exclude>dev.hookline:worker</exclude><exclude>dev.hookline:console</exclude><exclude>dev.hookline:cli</exclude></excludes>
-                      <message>No process and no library depends on a process, not even in tests. Move shared code to a library, and a test of two processes to standalone/supervisor.</message>
-                    </bannedDependencies>
-                  </rules>
-                </configuration>
-              </execution>
-              <execution>
                 <id>banned-imports</id>
                 <goals><goal>enforce</goal></goals>
                 <phase>process-sources</phase>
@@ -571,7 +494,7 @@
                     </RestrictImports>
                     <RestrictImports>
                       <includeTestCode>false</includeTestCode>
-                      <reason>Use common/clients to reach Flink and ClickHouse. Other modules' internals are private.</reason>
+                      <reason>Use dev.hookline.clients to reach Flink and ClickHouse. Other modules' internals are private.</reason>
                       <basePackages><basePackage>dev.hookline.maintenance.**</basePackage><basePackage>dev.hookline.tables.**</basePackage><basePackage>dev.hookline.status.**</basePackage><basePackage>dev.hookline.panels.**</basePackage><basePackage>dev.hookline.reports.**</basePackage><basePackage>dev.hookline.alerts.**</basePackage><basePackage>dev.hookline.audit.**</basePackage><basePackage>dev.hookline.factstore.**</basePackage><basePackage>dev.hookline.findings.**</basePackage><basePackage>dev.hookline.importer.**</basePackage><basePackage>dev.hookline.reconciler.**</basePackage><basePackage>dev.hookline.worker.**</basePackage><basePackage>dev.hookline.console.**</basePackage><basePackage>dev.hookline.cli.**</basePackage><basePackage>dev.hookline.standalone.supervisor.**</basePackage><basePackage>dev.hookline.simulator.**</basePackage></basePackages>
                       <bannedImports><bannedImport>org.apache.flink.**</bannedImport><bannedImport>com.clickhouse.**</bannedImport><bannedImport>redis.clients.**</bannedImport><bannedImport>dev.hookline.jobs.**</bannedImport><bannedImport>dev.hookline.sink.**</bannedImport><bannedImport>dev.hookline.schema.internal.**</bannedImport></bannedImports>
                     </RestrictImports>

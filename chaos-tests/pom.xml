@@ -11,17 +11,15 @@
   <description>Kills, pauses and disconnects the real processes under load, and checks every accepted delivery.</description>
 
   <properties>
-    <hookline.layer>${layer.dev}</hookline.layer>
-    <hookline.uses.processes>true</hookline.uses.processes>
     <test.reruns>0</test.reruns>
     <hookline.lib>chaos</hookline.lib>
   </properties>
 
   <dependencies>
-    <dependency><groupId>dev.hookline</groupId><artifactId>simulator-commands</artifactId></dependency>
+    <dependency><groupId>dev.hookline</groupId><artifactId>standalone-supervisor</artifactId></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>clickhouse-schema</artifactId><scope>test</scope><type>test-jar</type></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>test-support</artifactId></dependency>
-    <dependency><groupId>dev.hookline</groupId><artifactId>maintenance</artifactId></dependency>
+    <dependency><groupId>dev.hookline</groupId><artifactId>operations</artifactId></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>compile</scope></dependency>
     <dependency><groupId>redis.clients</groupId><artifactId>jedis</artifactId></dependency>
     <dependency><groupId>net.java.dev.jna</groupId><artifactId>jna</artifactId></dependency>
@@ -29,15 +27,14 @@
     <!-- for the mutants, which run inside Flink's test harnesses -->
     <dependency><groupId>dev.hookline</groupId><artifactId>sink-clickhouse</artifactId></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>flink-jobs</artifactId></dependency>
-    <dependency><groupId>dev.hookline</groupId><artifactId>user-tables</artifactId></dependency>
-    <dependency><groupId>dev.hookline</groupId><artifactId>status</artifactId></dependency>
     <dependency><groupId>org.apache.flink</groupId><artifactId>flink-streaming-java</artifactId></dependency>
     <dependency><groupId>org.apache.flink</groupId><artifactId>flink-clients</artifactId></dependency>
     <dependency><groupId>org.apache.flink</groupId><artifactId>flink-runtime</artifactId><classifier>tests</classifier></dependency>
     <dependency><groupId>org.apache.flink</groupId><artifactId>flink-streaming-java</artifactId><classifier>tests</classifier></dependency>
     <dependency><groupId>org.apache.flink</groupId><artifactId>flink-test-utils-junit</artifactId><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
-    <dependency><groupId>dev.hookline</groupId><artifactId>providers</artifactId><scope>test</scope><type>test-jar</type></dependency>
+    <dependency><groupId>dev.hookline</groupId><artifactId>common</artifactId><scope>test</scope><type>test-jar</type></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>cli</artifactId><scope>test</scope><type>test-jar</type></dependency>
+    <dependency><groupId>dev.hookline</groupId><artifactId>standalone-supervisor</artifactId><scope>test</scope><type>test-jar</type></dependency>
   </dependencies>
 
   <build>

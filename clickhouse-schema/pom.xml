@@ -10,17 +10,14 @@
   <artifactId>clickhouse-schema</artifactId>
   <description>The pipeline's tables and views in ClickHouse, and the migrator.</description>
 
-  <properties>
-    <hookline.layer>${layer.pipeline}</hookline.layer>
-  </properties>
-
   <dependencies>
-    <dependency><groupId>dev.hookline</groupId><artifactId>clients</artifactId></dependency>
+    <dependency><groupId>dev.hookline</groupId><artifactId>common</artifactId></dependency>
+    <dependency><groupId>org.apache.httpcomponents.client5</groupId><artifactId>httpclient5</artifactId></dependency>
     <dependency><groupId>com.clickhouse</groupId><artifactId>client-v2</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
-    <dependency><groupId>dev.hookline</groupId><artifactId>providers</artifactId><scope>test</scope><type>test-jar</type></dependency>
-    <dependency><groupId>dev.hookline</groupId><artifactId>simulator-organisation</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.hookline</groupId><artifactId>common</artifactId><scope>test</scope><type>test-jar</type></dependency>
+    <dependency><groupId>dev.hookline</groupId><artifactId>simulator</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>test-support</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.apache.logging.log4j</groupId><artifactId>log4j-slf4j2-impl</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.testcontainers</groupId><artifactId>testcontainers-clickhouse</artifactId><scope>test</scope></dependency>
@@ -29,15 +26,9 @@
 
   <build>
     <plugins>
-      <!-- Tests of other modules use these fixtures. -->
+      <!-- Tests of other modules use this module's fixtures. -->
       <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>fixtures</id>
-            <goals><goal>test-jar</goal></goals>
-            <configuration><includes><include>**/*Database.class</include><include>**/*Database$*.class</include><include>**/SchemaContract.class</include></includes></configuration>
-          </execution>
-        </executions>
+        <executions><execution><id>fixtures</id><goals><goal>test-jar</goal></goals></execution></executions>
       </plugin>
     </plugins>
   </build>

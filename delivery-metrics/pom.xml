@@ -7,45 +7,48 @@
     <version>${revision}</version>
   </parent>
 
-  <groupId>dev.hookline.metrics</groupId>
   <artifactId>delivery-metrics</artifactId>
-  <packaging>pom</packaging>
   <description>The delivery metrics: an application on the pipeline's tables. The pipeline works without this folder.</description>
 
-  <modules>
-    <module>schema</module>
-    <module>facts</module>
-    <module>fact-store</module>
-    <module>findings</module>
-    <module>reports</module>
-    <module>importer</module>
-    <module>cli</module>
-    <module>worker</module>
-    <module>console</module>
-    <module>demo</module>
-    <module>trials</module>
-  </modules>
-
   <properties>
-    <hookline.is.application>true</hookline.is.application>
-    <hookline.layer>dev.hookline</hookline.layer>
+    <test.reruns>0</test.reruns>
+    <hookline.lib>application</hookline.lib>
   </properties>
 
-  <dependencyManagement>
-    <dependencies>
-      <dependency><groupId>dev.hookline.metrics</groupId><artifactId>facts</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hookline.metrics</groupId><artifactId>fact-store</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hookline.metrics</groupId><artifactId>findings</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hookline.metrics</groupId><artifactId>importer</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hookline.metrics</groupId><artifactId>reports</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hookline.metrics</groupId><artifactId>reports</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
-      <dependency><groupId>dev.hookline.metrics</groupId><artifactId>facts</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
-      <dependency><groupId>dev.hookline.metrics</groupId><artifactId>importer</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
-      <dependency><groupId>dev.hookline.metrics</groupId><artifactId>metrics-schema</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hookline.metrics</groupId><artifactId>metrics-cli</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hookline.metrics</groupId><artifactId>metrics-worker</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hookline.metrics</groupId><artifactId>metrics-console</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hookline.metrics</groupId><artifactId>metrics-demo</artifactId><version>${project.version}</version></dependency>
-    </dependencies>
-  </dependencyManagement>
+  <dependencies>
+    <!-- The command, the worker and the console come with it. Each adds lib/application to its own class path. -->
+    <dependency><groupId>dev.hookline</groupId><artifactId>standalone-supervisor</artifactId><scope>provided</scope></dependency>
+    <dependency><groupId>org.eclipse.jgit</groupId><artifactId>org.eclipse.jgit</artifactId></dependency>
+    <dependency><groupId>io.modelcontextprotocol.sdk</groupId><artifactId>mcp-core</artifactId></dependency>
+    <dependency><groupId>io.modelcontextprotocol.sdk</groupId><artifactId>mcp-json-jackson2</artifactId></dependency>
+
+    <dependency><groupId>dev.hookline</groupId><artifactId>common</artifactId><scope>test</scope><type>test-jar</type></dependency>
+    <dependency><groupId>dev.hookline</groupId><artifactId>clickhouse-schema</artifactId><scope>test</scope><type>test-jar</type></dependency>
+    <dependency><groupId>dev.hookline</groupId><artifactId>user-tables</artifactId><scope>test</scope><type>test-jar</type></dependency>
+    <dependency><groupId>dev.hookline</groupId><artifactId>operations</artifactId><scope>test</scope><type>test-jar</type></dependency>
+    <dependency><groupId>dev.hookline</groupId><artifactId>cli</artifactId><scope>test</scope><type>test-jar</type></dependency>
+    <dependency><groupId>dev.hookline</groupId><artifactId>worker</artifactId><scope>test</scope><type>test-jar</type></dependency>
+    <dependency><groupId>dev.hookline</groupId><artifactId>console</artifactId><scope>test</scope><type>test-jar</type></dependency>
+    <dependency><groupId>dev.hookline</groupId><artifactId>standalone-supervisor</artifactId><scope>test</scope><type>test-jar</type></dependency>
+    <dependency><groupId>dev.hookline</groupId><artifactId>chaos-tests</artifactId><scope>test</scope><type>test-jar</type></dependency>
+    <dependency><groupId>dev.hookline</groupId><artifactId>chaos-tests</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.hookline</groupId><artifactId>benchmarks</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.seleniumhq.selenium</groupId><artifactId>selenium-chrome-driver</artifactId><scope>test</scope></dependency>
+  </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>lib-directory</id>
+            <!-- Each process already has these. -->
+            <configuration><excludeGroupIds>com.fasterxml.jackson,org.slf4j,org.jspecify,org.yaml</excludeGroupIds></configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

@@ -23,7 +23,6 @@
   </scm>
 
   <properties>
-    <hookline.layer>${layer.pipeline}</hookline.layer>
     <test.reruns>0</test.reruns>
   </properties>
 

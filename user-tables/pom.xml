@@ -10,30 +10,20 @@
   <artifactId>user-tables</artifactId>
   <description>The typed and derived tables that users define in conf/tables.</description>
 
-  <properties>
-    <hookline.layer>${layer.pipeline}</hookline.layer>
-  </properties>
-
   <dependencies>
-    <dependency><groupId>dev.hookline</groupId><artifactId>clients</artifactId></dependency>
+    <dependency><groupId>dev.hookline</groupId><artifactId>common</artifactId></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>clickhouse-schema</artifactId></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>clickhouse-schema</artifactId><scope>test</scope><type>test-jar</type></dependency>
-    <dependency><groupId>dev.hookline</groupId><artifactId>providers</artifactId><scope>test</scope><type>test-jar</type></dependency>
+    <dependency><groupId>dev.hookline</groupId><artifactId>common</artifactId><scope>test</scope><type>test-jar</type></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>test-support</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.apache.logging.log4j</groupId><artifactId>log4j-slf4j2-impl</artifactId><scope>test</scope></dependency>
   </dependencies>
 
   <build>
     <plugins>
-      <!-- Tests of other modules use these fixtures. -->
+      <!-- Tests of other modules use this module's fixtures. -->
       <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>fixtures</id>
-            <goals><goal>test-jar</goal></goals>
-            <configuration><includes><include>**/Shop.class</include></includes></configuration>
-          </execution>
-        </executions>
+        <executions><execution><id>fixtures</id><goals><goal>test-jar</goal></goals></execution></executions>
       </plugin>
     </plugins>
   </build>

@@ -11,10 +11,9 @@ FROM maven:3.9.11-eclipse-temurin-17 AS dist
 COPY --from=examples /usr/local /usr/local
 WORKDIR /hookline
 COPY . .
-# The application's demo needs all that the images have. Without the application, the pipeline's demo does.
-RUN module=delivery-metrics/demo && { [ -d "$module" ] || module=dev/simulator/commands; } \
-  && MAVEN_ARGS="-pl $module -am" ./hookline build
-RUN [ ! -d target/dist/lib/application ] || cp -R target/dist/lib/application/. target/dist/lib
+# The local stack needs all that the images have, except for the application.
+RUN module=delivery-metrics && { [ -d "$module" ] || module=standalone/supervisor; } \
+  && MAVEN_ARGS="-pl $module -am" ./hookline build && mkdir -p target/dist/lib/application
 # The pipeline's alert rules, and those of the application.
 RUN mkdir /rules && { [ ! -d delivery-metrics/conf ] || cp delivery-metrics/conf/rules/* /rules; } \
   && cp -R conf/rules/. /rules
@@ -30,7 +29,7 @@ ENTRYPOINT ["java", "-Xmx512m", "-XX:InitialRAMPercentage=50", "-XX:+UseSerialGC
   "-cp", "/opt/hookline/lib/*", "dev.hookline.gateway.GatewayMain", "--config", "/etc/hookline/gateway.yaml"]
 
 FROM eclipse-temurin:17.0.21.1_2-jre-jammy AS worker
-COPY --from=dist /hookline/target/dist/lib/worker /opt/hookline/lib
+COPY --from=dist /hookline/target/dist/lib/worker /hookline/target/dist/lib/application /opt/hookline/lib/
 COPY --from=dist /rules /opt/hookline/rules
 RUN install -d -o 10001 -g 10001 -m 700 /var/lib/hookline/connections /var/lib/hookline/erasures
 USER 10001:10001
@@ -39,14 +38,14 @@ ENTRYPOINT ["java", "-Xmx1g", "-XX:+UseSerialGC", "-XX:+ExitOnOutOfMemoryError",
   "-cp", "/opt/hookline/lib/*", "dev.hookline.worker.WorkerMain", "--config", "/etc/hookline/worker.yaml"]
 
 FROM eclipse-temurin:17.0.21.1_2-jre-jammy AS console
-COPY --from=dist /hookline/target/dist/lib/console /opt/hookline/lib
+COPY --from=dist /hookline/target/dist/lib/console /hookline/target/dist/lib/application /opt/hookline/lib/
 USER 10001:10001
 WORKDIR /tmp
 ENTRYPOINT ["java", "-Xmx256m", "-XX:+UseSerialGC", "-XX:+ExitOnOutOfMemoryError", \
   "-cp", "/opt/hookline/lib/*", "dev.hookline.console.ConsoleMain", "--config", "/etc/hookline/console.yaml"]
 
 FROM eclipse-temurin:17.0.21.1_2-jre-jammy AS cli
-COPY --from=dist /hookline/target/dist/lib/cli /opt/hookline/lib
+COPY --from=dist /hookline/target/dist/lib/cli /hookline/target/dist/lib/application /opt/hookline/lib/
 RUN install -d -o 10001 -g 10001 -m 700 /var/lib/hookline/connections /var/lib/hookline/erasures
 COPY conf/compose.yaml /etc/hookline/installation.yaml
 COPY conf/apis.yaml /opt/hookline/conf/

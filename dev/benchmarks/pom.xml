@@ -12,17 +12,13 @@
   <description>Benchmarks, each with a baseline in the same run.</description>
 
   <properties>
-    <hookline.layer>${layer.dev}</hookline.layer>
-    <hookline.uses.processes>true</hookline.uses.processes>
     <hookline.lib>bench</hookline.lib>
   </properties>
 
   <dependencies>
-    <dependency><groupId>dev.hookline</groupId><artifactId>simulator-commands</artifactId></dependency>
+    <dependency><groupId>dev.hookline</groupId><artifactId>standalone-supervisor</artifactId></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>sink-clickhouse</artifactId></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>flink-jobs</artifactId></dependency>
-    <dependency><groupId>dev.hookline</groupId><artifactId>user-tables</artifactId></dependency>
-    <dependency><groupId>dev.hookline</groupId><artifactId>status</artifactId></dependency>
     <dependency><groupId>com.clickhouse</groupId><artifactId>client-v2</artifactId></dependency>
     <dependency><groupId>com.clickhouse</groupId><artifactId>clickhouse-jdbc</artifactId></dependency>
     <dependency><groupId>org.apache.flink</groupId><artifactId>flink-streaming-java</artifactId></dependency>

@@ -9,19 +9,16 @@
   </parent>
 
   <artifactId>test-support</artifactId>
-  <description>JUnit extensions for real servers, containers, and proxies that inject faults.</description>
-
-  <properties>
-    <hookline.layer>${layer.dev}</hookline.layer>
-  </properties>
+  <description>JUnit extensions for real servers, containers, proxies that inject faults, and the summary of ./hookline test.</description>
 
   <dependencies>
     <dependency><groupId>dev.hookline</groupId><artifactId>standalone-servers</artifactId></dependency>
-    <dependency><groupId>dev.hookline</groupId><artifactId>config</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>compile</scope><optional>true</optional></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>compile</scope><optional>true</optional></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter-api</artifactId><optional>true</optional></dependency>
+    <!-- ./hookline test starts the tests with it. -->
+    <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-console</artifactId><optional>true</optional></dependency>
     <!-- A module whose tests run on containers adds these two itself. -->
     <dependency><groupId>org.testcontainers</groupId><artifactId>testcontainers-clickhouse</artifactId><optional>true</optional></dependency>
     <dependency><groupId>org.testcontainers</groupId><artifactId>testcontainers-kafka</artifactId><optional>true</optional></dependency>

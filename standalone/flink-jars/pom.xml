@@ -13,7 +13,6 @@
   <description>The jars of a Flink cluster, as a lib folder.</description>
 
   <properties>
-    <hookline.layer>${layer.standalone}</hookline.layer>
     <hookline.lib>flink</hookline.lib>
   </properties>
 

@@ -13,7 +13,6 @@
   <description>The jars of a Kafka broker, as a lib folder.</description>
 
   <properties>
-    <hookline.layer>${layer.standalone}</hookline.layer>
     <hookline.lib>kafka</hookline.lib>
   </properties>
 

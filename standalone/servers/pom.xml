@@ -11,12 +11,7 @@
   <artifactId>standalone-servers</artifactId>
   <description>Runs Kafka, Redis, PostgreSQL and ClickHouse as child processes.</description>
 
-  <properties>
-    <hookline.layer>${layer.standalone}</hookline.layer>
-  </properties>
-
   <dependencies>
-    <dependency><groupId>dev.hookline</groupId><artifactId>config</artifactId></dependency>
     <dependency><groupId>net.java.dev.jna</groupId><artifactId>jna</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>

@@ -9,11 +9,11 @@
   </parent>
 
   <artifactId>standalone-supervisor</artifactId>
-  <description>Runs all of Hookline on one machine. Adds the commands up, down and logs.</description>
+  <description>Runs all of Hookline on one machine. Adds the commands up, down, logs and demo.</description>
 
   <properties>
-    <hookline.layer>${layer.standalone}</hookline.layer>
-    <hookline.uses.processes>true</hookline.uses.processes>
+    <test.reruns>0</test.reruns>
+    <hookline.lib>standalone</hookline.lib>
   </properties>
 
   <dependencies>
@@ -22,7 +22,8 @@
     <dependency><groupId>dev.hookline</groupId><artifactId>console</artifactId></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>ingest-gateway</artifactId></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>worker</artifactId></dependency>
-    <dependency><groupId>dev.hookline</groupId><artifactId>status</artifactId></dependency>
+    <dependency><groupId>dev.hookline</groupId><artifactId>simulator</artifactId></dependency>
+    <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>compile</scope></dependency>
     <!-- only for the build order: they fill target/dist -->
     <dependency>
       <groupId>dev.hookline</groupId><artifactId>flink-jars</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
@@ -32,7 +33,10 @@
       <groupId>dev.hookline</groupId><artifactId>flink-jobs</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
+    <dependency><groupId>dev.hookline</groupId><artifactId>common</artifactId><scope>test</scope><type>test-jar</type></dependency>
+    <dependency><groupId>dev.hookline</groupId><artifactId>operations</artifactId><scope>test</scope><type>test-jar</type></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>cli</artifactId><scope>test</scope><type>test-jar</type></dependency>
+    <dependency><groupId>org.seleniumhq.selenium</groupId><artifactId>selenium-chrome-driver</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>test-support</artifactId><scope>test</scope></dependency>
   </dependencies>
 
@@ -45,5 +49,12 @@
         <targetPath>dev/hookline/standalone/servers/flink</targetPath>
       </resource>
     </resources>
+    <plugins>
+      <!-- Tests of other modules use this module's fixtures. -->
+      <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId>
+        <executions><execution><id>fixtures</id><goals><goal>test-jar</goal></goals></execution></executions>
+      </plugin>
+      <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId></plugin>
+    </plugins>
   </build>
 </project>

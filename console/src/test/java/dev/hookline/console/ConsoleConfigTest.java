@@ -2,8 +2,8 @@ package dev.hookline.console;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.hookline.config.ConfigurationPage;
 import dev.hookline.config.Settings;
-import dev.hookline.testsupport.docs.ConfigurationPage;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

@@ -3,13 +3,13 @@ package dev.hookline.jobs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.hookline.config.ConfigurationPage;
 import dev.hookline.config.KafkaAccess;
 import dev.hookline.config.Secret;
 import dev.hookline.config.SettingException;
 import dev.hookline.config.Settings;
 import dev.hookline.config.Size;
 import dev.hookline.testsupport.docs.Checkout;
-import dev.hookline.testsupport.docs.ConfigurationPage;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;

@@ -3,6 +3,7 @@ package dev.hookline.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.hookline.config.ConfigurationPage;
 import dev.hookline.config.KafkaAccess;
 import dev.hookline.config.Secret;
 import dev.hookline.config.SettingException;
@@ -12,7 +13,6 @@ import dev.hookline.outbox.OutboxConfig;
 import dev.hookline.secrets.OrganisationConfig;
 import dev.hookline.secrets.WebhookSecret;
 import dev.hookline.testsupport.docs.Checkout;
-import dev.hookline.testsupport.docs.ConfigurationPage;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;

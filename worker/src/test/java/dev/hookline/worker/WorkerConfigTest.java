@@ -1,6 +1,6 @@
 package dev.hookline.worker;
 
-import dev.hookline.testsupport.docs.ConfigurationPage;
+import dev.hookline.config.ConfigurationPage;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 

@@ -2,8 +2,8 @@ package dev.hookline.chaos.checker;
 
 import dev.hookline.chaos.checker.TableContents.EventRow;
 import dev.hookline.chaos.checker.TableContents.PersonCell;
-import dev.hookline.simulator.traffic.DeliverySpec;
-import dev.hookline.simulator.traffic.DeliverySpec.Expectation;
+import dev.hookline.standalone.traffic.DeliverySpec;
+import dev.hookline.standalone.traffic.DeliverySpec.Expectation;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

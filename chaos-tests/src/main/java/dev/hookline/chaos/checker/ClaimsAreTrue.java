@@ -1,6 +1,6 @@
 package dev.hookline.chaos.checker;
 
-import dev.hookline.simulator.traffic.Attempt;
+import dev.hookline.standalone.traffic.Attempt;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

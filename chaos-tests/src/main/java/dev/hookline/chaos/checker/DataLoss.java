@@ -1,9 +1,9 @@
 package dev.hookline.chaos.checker;
 
 import dev.hookline.clients.gateway.AttemptOutcome;
-import dev.hookline.simulator.traffic.Attempt;
-import dev.hookline.simulator.traffic.DeliverySpec;
-import dev.hookline.simulator.traffic.SenderHistory;
+import dev.hookline.standalone.traffic.Attempt;
+import dev.hookline.standalone.traffic.DeliverySpec;
+import dev.hookline.standalone.traffic.SenderHistory;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

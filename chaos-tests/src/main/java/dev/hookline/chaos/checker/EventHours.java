@@ -1,6 +1,6 @@
 package dev.hookline.chaos.checker;
 
-import dev.hookline.simulator.traffic.DeliverySpec;
+import dev.hookline.standalone.traffic.DeliverySpec;
 
 /**
  * Computes the hour to which an event belongs, and whether the event is late. The rules come from

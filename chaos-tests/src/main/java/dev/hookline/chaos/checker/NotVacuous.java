@@ -1,9 +1,9 @@
 package dev.hookline.chaos.checker;
 
 import dev.hookline.audit.ObjectFindings;
-import dev.hookline.simulator.traffic.DeliverySpec;
-import dev.hookline.simulator.traffic.DeliverySpec.Expectation;
-import dev.hookline.simulator.traffic.SenderHistory;
+import dev.hookline.standalone.traffic.DeliverySpec;
+import dev.hookline.standalone.traffic.DeliverySpec.Expectation;
+import dev.hookline.standalone.traffic.SenderHistory;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,7 +1,7 @@
 package dev.hookline.chaos.checker;
 
-import dev.hookline.simulator.traffic.DeliverySpec.Expectation;
-import dev.hookline.simulator.traffic.SenderHistory;
+import dev.hookline.standalone.traffic.DeliverySpec.Expectation;
+import dev.hookline.standalone.traffic.SenderHistory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

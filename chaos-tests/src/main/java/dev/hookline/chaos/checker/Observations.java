@@ -1,7 +1,7 @@
 package dev.hookline.chaos.checker;
 
 import dev.hookline.audit.ObjectFindings;
-import dev.hookline.simulator.traffic.SenderHistory;
+import dev.hookline.standalone.traffic.SenderHistory;
 import java.util.List;
 import java.util.stream.Stream;
 

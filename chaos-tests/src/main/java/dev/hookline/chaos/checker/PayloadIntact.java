@@ -1,7 +1,7 @@
 package dev.hookline.chaos.checker;
 
 import dev.hookline.chaos.checker.TableContents.EventRow;
-import dev.hookline.simulator.traffic.DeliverySpec;
+import dev.hookline.standalone.traffic.DeliverySpec;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

@@ -3,7 +3,7 @@ package dev.hookline.chaos.checker;
 import dev.hookline.chaos.workload.ChaosWorkload;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
-import dev.hookline.simulator.traffic.DeliverySpec;
+import dev.hookline.standalone.traffic.DeliverySpec;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

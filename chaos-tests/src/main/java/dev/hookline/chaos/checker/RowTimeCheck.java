@@ -2,8 +2,8 @@ package dev.hookline.chaos.checker;
 
 import dev.hookline.chaos.checker.TableContents.EventRow;
 import dev.hookline.clients.gateway.AttemptOutcome;
-import dev.hookline.simulator.traffic.Attempt;
-import dev.hookline.simulator.traffic.DeliverySpec;
+import dev.hookline.standalone.traffic.Attempt;
+import dev.hookline.standalone.traffic.DeliverySpec;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

@@ -19,7 +19,7 @@ import dev.hookline.outbox.OutboxConfig;
 import dev.hookline.provider.github.GitHubProvider;
 import dev.hookline.secrets.OrganisationConfig;
 import dev.hookline.secrets.WebhookSecret;
-import dev.hookline.simulator.traffic.Polling;
+import dev.hookline.standalone.traffic.Polling;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Clock;

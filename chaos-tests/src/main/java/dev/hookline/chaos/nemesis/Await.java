@@ -1,7 +1,7 @@
 package dev.hookline.chaos.nemesis;
 
 import dev.hookline.clients.flink.FlinkResult;
-import dev.hookline.simulator.traffic.Polling;
+import dev.hookline.standalone.traffic.Polling;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package dev.hookline.chaos.nemesis;
 
 import dev.hookline.clients.gateway.AttemptOutcome;
-import dev.hookline.simulator.traffic.Attempt;
+import dev.hookline.standalone.traffic.Attempt;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

@@ -2,7 +2,7 @@ package dev.hookline.chaos.nemesis;
 
 import dev.hookline.chaos.stack.ChaosStack;
 import dev.hookline.clients.HooklineException;
-import dev.hookline.simulator.demo.CheckpointKill;
+import dev.hookline.standalone.demo.CheckpointKill;
 import dev.hookline.standalone.servers.ManagedService;
 import java.time.Duration;
 import java.time.Instant;

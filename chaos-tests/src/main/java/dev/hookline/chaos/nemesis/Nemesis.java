@@ -2,7 +2,7 @@ package dev.hookline.chaos.nemesis;
 
 import dev.hookline.chaos.checker.DataLoss;
 import dev.hookline.chaos.stack.ChaosStack;
-import dev.hookline.simulator.traffic.HistoryLog;
+import dev.hookline.standalone.traffic.HistoryLog;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,6 +1,6 @@
 package dev.hookline.chaos.run;
 
-import dev.hookline.simulator.traffic.SenderHistory;
+import dev.hookline.standalone.traffic.SenderHistory;
 
 /**
  * Counts of deliveries by their outcome.

@@ -2,8 +2,8 @@ package dev.hookline.chaos.run;
 
 import dev.hookline.chaos.stack.ChaosStack;
 import dev.hookline.chaos.stack.StackPlan;
-import dev.hookline.simulator.traffic.HistoryLog;
 import dev.hookline.standalone.servers.ManagedService;
+import dev.hookline.standalone.traffic.HistoryLog;
 import java.util.function.Consumer;
 
 /** A running stack with the history of all its deliveries and checkpoints, across schedules. */

@@ -4,7 +4,7 @@ import dev.hookline.chaos.stack.ChaosStack;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.config.Periodic;
 import dev.hookline.contract.Topics;
-import dev.hookline.simulator.traffic.Polling;
+import dev.hookline.standalone.traffic.Polling;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;

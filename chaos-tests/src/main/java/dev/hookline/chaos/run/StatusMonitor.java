@@ -7,7 +7,7 @@ import dev.hookline.chaos.stack.ChaosStack;
 import dev.hookline.chaos.tables.StatusSampler;
 import dev.hookline.clients.Http;
 import dev.hookline.config.Periodic;
-import dev.hookline.simulator.traffic.HistoryLog;
+import dev.hookline.standalone.traffic.HistoryLog;
 import dev.hookline.status.Completeness;
 import java.io.IOException;
 import java.net.URI;

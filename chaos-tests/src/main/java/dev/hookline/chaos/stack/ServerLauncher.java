@@ -111,10 +111,10 @@ final class ServerLauncher {
       Program program, String name, String yaml, String listen, String admin) {
     Path settings = directory.root().resolve(name + ".yaml");
     PrivateFile.write(settings, yaml);
-    Path lib = program.lib(dist);
+    List<Path> libs = program.libs(dist);
     return ServerProcess.start(
         program,
-        new Launch(name, lib, settings, Map.of(), url(listen), url(admin), directory.log(name)),
+        new Launch(name, libs, settings, Map.of(), url(listen), url(admin), directory.log(name)),
         directory.host(name));
   }
 

@@ -4,7 +4,7 @@ import dev.hookline.chaos.checker.StatusSample;
 import dev.hookline.chaos.checker.StatusSample.State;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
-import dev.hookline.simulator.traffic.SenderHistory;
+import dev.hookline.standalone.traffic.SenderHistory;
 import dev.hookline.status.Completeness;
 import java.io.IOException;
 import java.time.Clock;

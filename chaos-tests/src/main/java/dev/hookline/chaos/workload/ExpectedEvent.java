@@ -1,7 +1,7 @@
 package dev.hookline.chaos.workload;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.hookline.simulator.traffic.DeliverySpec.Expectation;
+import dev.hookline.standalone.traffic.DeliverySpec.Expectation;
 import java.util.Map;
 
 /**

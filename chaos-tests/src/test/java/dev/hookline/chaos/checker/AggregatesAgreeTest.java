@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hookline.chaos.checker.TableContents.PersonCell;
 import dev.hookline.chaos.checker.TableContents.TypeCell;
 import dev.hookline.clients.gateway.AttemptOutcome;
-import dev.hookline.simulator.traffic.DeliverySpec;
-import dev.hookline.simulator.traffic.DeliverySpec.Expectation;
+import dev.hookline.standalone.traffic.DeliverySpec;
+import dev.hookline.standalone.traffic.DeliverySpec.Expectation;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 

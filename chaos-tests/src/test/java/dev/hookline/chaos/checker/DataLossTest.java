@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.chaos.checker.DataLoss.Span;
 import dev.hookline.clients.gateway.AttemptOutcome;
-import dev.hookline.simulator.traffic.Attempt;
-import dev.hookline.simulator.traffic.DeliverySpec.Expectation;
+import dev.hookline.standalone.traffic.Attempt;
+import dev.hookline.standalone.traffic.DeliverySpec.Expectation;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

@@ -3,9 +3,9 @@ package dev.hookline.chaos.checker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.clients.gateway.AttemptOutcome;
-import dev.hookline.simulator.traffic.Attempt;
-import dev.hookline.simulator.traffic.DeliverySpec;
-import dev.hookline.simulator.traffic.SenderHistory;
+import dev.hookline.standalone.traffic.Attempt;
+import dev.hookline.standalone.traffic.DeliverySpec;
+import dev.hookline.standalone.traffic.SenderHistory;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

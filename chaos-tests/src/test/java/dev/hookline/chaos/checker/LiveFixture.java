@@ -2,10 +2,10 @@ package dev.hookline.chaos.checker;
 
 import dev.hookline.chaos.checker.StatusSample.State;
 import dev.hookline.clients.gateway.AttemptOutcome;
-import dev.hookline.simulator.traffic.Attempt;
-import dev.hookline.simulator.traffic.DeliverySpec;
-import dev.hookline.simulator.traffic.DeliverySpec.Expectation;
-import dev.hookline.simulator.traffic.SenderHistory;
+import dev.hookline.standalone.traffic.Attempt;
+import dev.hookline.standalone.traffic.DeliverySpec;
+import dev.hookline.standalone.traffic.DeliverySpec.Expectation;
+import dev.hookline.standalone.traffic.SenderHistory;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

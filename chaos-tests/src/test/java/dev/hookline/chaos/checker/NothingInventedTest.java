@@ -1,8 +1,8 @@
 package dev.hookline.chaos.checker;
 
 import dev.hookline.clients.gateway.AttemptOutcome;
-import dev.hookline.simulator.traffic.DeliverySpec;
-import dev.hookline.simulator.traffic.DeliverySpec.Expectation;
+import dev.hookline.standalone.traffic.DeliverySpec;
+import dev.hookline.standalone.traffic.DeliverySpec.Expectation;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 

@@ -3,7 +3,7 @@ package dev.hookline.chaos.checker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.chaos.checker.StatusSample.State;
-import dev.hookline.simulator.traffic.DeliverySpec.Expectation;
+import dev.hookline.standalone.traffic.DeliverySpec.Expectation;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -3,7 +3,7 @@ package dev.hookline.chaos.nemesis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.clients.gateway.AttemptOutcome;
-import dev.hookline.simulator.traffic.Attempt;
+import dev.hookline.standalone.traffic.Attempt;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;

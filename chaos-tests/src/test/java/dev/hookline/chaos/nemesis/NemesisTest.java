@@ -2,7 +2,7 @@ package dev.hookline.chaos.nemesis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hookline.simulator.traffic.HistoryLog;
+import dev.hookline.standalone.traffic.HistoryLog;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -71,12 +71,9 @@ class ReleaseRecorder {
    */
   private static final Duration RETENTION = Duration.ofDays(50 * 365);
 
-  /**
-   * The class path with the built command's plugins added, so that the stack has all schemas of the
-   * build.
-   */
+  /** The class path with the application added, so that the stack has all schemas of the build. */
   private static final String CLASS_PATH =
-      RunningStack.CLASS_PATH + File.pathSeparator + Checkout.dist() + "/lib/application/cli/*";
+      RunningStack.CLASS_PATH + File.pathSeparator + Checkout.dist() + "/lib/application/*";
 
   /**
    * Selects an example call of each parameterized view from the view's comment, because ClickHouse

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hookline.clients.HooklineException;
-import dev.hookline.testsupport.docs.ConfigurationPage;
+import dev.hookline.config.ConfigurationPage;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

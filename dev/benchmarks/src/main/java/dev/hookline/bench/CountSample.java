@@ -1,7 +1,7 @@
 package dev.hookline.bench;
 
 import dev.hookline.clients.HooklineException;
-import dev.hookline.simulator.traffic.Polling;
+import dev.hookline.standalone.traffic.Polling;
 import java.time.Duration;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;

@@ -12,7 +12,7 @@ import dev.hookline.contract.WebhookRecord;
 import dev.hookline.gateway.GatewayConfig;
 import dev.hookline.gateway.publish.KafkaEventPublisher;
 import dev.hookline.gateway.publish.PublishTimeouts;
-import dev.hookline.simulator.traffic.GitHubExampleReader;
+import dev.hookline.standalone.traffic.GitHubExampleReader;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;

@@ -12,7 +12,6 @@ import dev.hookline.clients.kafka.KafkaConfig;
 import dev.hookline.clients.kafka.TopicSetup;
 import dev.hookline.config.KafkaAccess;
 import dev.hookline.config.Secret;
-import dev.hookline.simulator.traffic.Polling;
 import dev.hookline.standalone.servers.DataDirectory;
 import dev.hookline.standalone.servers.LoopbackPort;
 import dev.hookline.standalone.servers.Password;
@@ -22,6 +21,7 @@ import dev.hookline.standalone.servers.process.Executables;
 import dev.hookline.standalone.servers.process.Jvm;
 import dev.hookline.standalone.supervisor.ServerGroup;
 import dev.hookline.standalone.supervisor.ServerProcess;
+import dev.hookline.standalone.traffic.Polling;
 import dev.hookline.status.Health;
 import java.io.IOException;
 import java.net.URI;
@@ -249,7 +249,7 @@ public final class GatewayBench extends Benchmark {
         Jvm.command(
             "384m", // as the gateway
             "512m",
-            DIST.resolve("lib/bench"),
+            List.of(DIST.resolve("lib/bench")),
             BareServer.class.getName(),
             Integer.toString(barePort));
     return ChildProcess.builder("bare-server", command).log(directory.log("bare-server")).start();
@@ -279,7 +279,7 @@ public final class GatewayBench extends Benchmark {
         ServerProcess.Program.GATEWAY,
         new ServerProcess.Launch(
             "gateway",
-            DIST.resolve("lib/gateway"),
+            List.of(DIST.resolve("lib/gateway")),
             settings,
             environment,
             "http://127.0.0.1:" + port,

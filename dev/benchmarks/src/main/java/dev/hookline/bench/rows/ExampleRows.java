@@ -8,7 +8,7 @@ import dev.hookline.contract.EventIdentity;
 import dev.hookline.contract.WebhookRecord;
 import dev.hookline.provider.EventTimeSource;
 import dev.hookline.provider.NormalizedEvent;
-import dev.hookline.simulator.traffic.GitHubExampleReader;
+import dev.hookline.standalone.traffic.GitHubExampleReader;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

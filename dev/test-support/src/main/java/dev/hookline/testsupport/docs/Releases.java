@@ -90,7 +90,8 @@ public record Releases(Path root) {
     for (String line : Files.readAllLines(release.resolve("migrations.sha256"))) {
       String[] fields = line.split("  ", 2);
       Path file = Path.of(fields[1]);
-      if (file.getParent().equals(Path.of(directory))) {
+      // Until 0.6.0, common/ and delivery-metrics/ had a further level of modules.
+      if (file.startsWith(Path.of(directory).getName(0))) {
         checksums.put(file.getFileName().toString(), fields[0]);
       }
     }

@@ -1,6 +1,6 @@
 /**
- * The commands that manage the local stack: {@code up}, {@code down}, {@code logs} and {@code
- * service}.
+ * The commands that manage the local stack: {@code up}, {@code down}, {@code logs}, {@code service}
+ * and {@code demo}.
  */
 @NullMarked
 package dev.hookline.standalone.command;

@@ -157,7 +157,7 @@ final class LocalStack implements AutoCloseable {
         program == GATEWAY ? settings.environment() : settings.workerAndConsoleEnvironment();
     Path log = new StackDirectory(context.home()).logs().resolve(name + ".log");
     Launch launch =
-        new Launch(name, program.lib(context.dist()), config, environment, url, adminUrl, log);
+        new Launch(name, program.libs(context.dist()), config, environment, url, adminUrl, log);
     programs.put(program, ServerProcess.startInBackground(program, launch));
   }
 

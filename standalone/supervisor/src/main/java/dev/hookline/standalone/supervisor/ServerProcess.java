@@ -7,7 +7,6 @@ import dev.hookline.standalone.servers.process.Jvm;
 import dev.hookline.standalone.servers.process.ProcessService;
 import dev.hookline.status.Health;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -52,29 +51,29 @@ public final class ServerProcess extends ProcessService {
     }
 
     /**
-     * Returns the directory with the program's jars. A build from source also has a variant with
-     * the delivery metrics, under {@code lib/application}. That variant needs the metrics tables,
-     * so it is used only if this JVM has the {@link SchemaPlugin} that creates them.
+     * Returns the directories with the program's jars. The worker and the console also get those of
+     * the application, but only if this JVM has it too, because they need the tables that its
+     * migration creates.
      */
-    public Path lib(Path dist) {
-      Path withApplication = dist.resolve("lib/application").resolve(label());
-      return Files.isDirectory(withApplication) && !SchemaPlugin.all().isEmpty()
-          ? withApplication
-          : dist.resolve("lib").resolve(label());
+    public List<Path> libs(Path dist) {
+      Path own = dist.resolve("lib").resolve(label());
+      return this == GATEWAY || SchemaPlugin.all().isEmpty()
+          ? List.of(own)
+          : List.of(own, dist.resolve("lib/application"));
     }
   }
 
   /**
    * The options for launching one server process.
    *
-   * @param lib the directory with its jars
+   * @param libs the directories with its jars
    * @param environment the variables that the configuration file refers to
    * @param endpoint its URL, such as {@code http://127.0.0.1:8080}
    * @param admin the URL that serves its health check
    */
   public record Launch(
       String name,
-      Path lib,
+      List<Path> libs,
       Path config,
       Map<String, String> environment,
       String endpoint,
@@ -131,7 +130,7 @@ public final class ServerProcess extends ProcessService {
         Jvm.command(
             program.initialHeap,
             maxHeap,
-            launch.lib(),
+            launch.libs(),
             program.mainClass,
             "--config",
             launch.config().toString());

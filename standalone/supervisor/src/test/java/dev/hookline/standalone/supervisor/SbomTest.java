@@ -22,11 +22,11 @@ class SbomTest {
       {"metadata": {"component": {"bom-ref": "root"}},
        "components": [
          {"group": "dev.hookline", "name": "flink-jobs", "bom-ref": "job"},
-         {"group": "dev.hookline", "name": "panels", "bom-ref": "panels"},
+         {"group": "dev.hookline", "name": "operations", "bom-ref": "operations"},
          {"group": "dev.hookline", "name": "kafka-jars", "bom-ref": "kafka"},
          {"group": "dev.hookline", "name": "flink-jars", "bom-ref": "flink"}],
        "dependencies": [
-         {"ref": "root", "dependsOn": []}, {"ref": "job", "dependsOn": []}, {"ref": "panels", "dependsOn": []}]}
+         {"ref": "root", "dependsOn": []}, {"ref": "job", "dependsOn": []}, {"ref": "operations", "dependsOn": []}]}
       """;
 
   @TempDir private Path archive;

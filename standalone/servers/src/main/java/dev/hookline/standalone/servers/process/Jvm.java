@@ -60,17 +60,18 @@ public final class Jvm {
   }
 
   /**
-   * The command line of a process whose class path is a directory of jars.
+   * The command line of a process whose class path consists of directories of jars.
    *
    * @param initialHeap a size such as {@code 64m}, from which the heap grows on demand
    */
   public static List<String> command(
-      String initialHeap, String maxHeap, Path lib, String... mainAndArguments) {
+      String initialHeap, String maxHeap, List<Path> libs, String... mainAndArguments) {
     List<String> command =
         new ArrayList<>(
             List.of(installedJava().toString(), "-Xms" + initialHeap, "-Xmx" + maxHeap));
     command.addAll(options());
-    command.addAll(List.of("-cp", lib.toAbsolutePath() + "/*"));
+    command.add("-cp");
+    command.add(String.join(":", libs.stream().map(lib -> lib.toAbsolutePath() + "/*").toList()));
     command.addAll(List.of(mainAndArguments));
     return command;
   }

@@ -219,7 +219,7 @@ class ChildProcessTest {
       // Like the supervisor, it has started a process before the update.
       ChildProcess.builder("true", List.of("true")).log(Path.of("true.log")).start().close();
       Files.move(Path.of("old"), Path.of("removed"));
-      ChildProcess.builder("java", Jvm.command("64m", "64m", Path.of("."), "-version"))
+      ChildProcess.builder("java", Jvm.command("64m", "64m", List.of(Path.of(".")), "-version"))
           .log(Path.of("java.log"))
           .start()
           .awaitExit(TIMEOUT);

@@ -15,7 +15,8 @@ class JvmTest {
   @Test
   void aServerDoesNotInheritATurkishLocale(@TempDir Path directory) {
     List<String> command = new ArrayList<>(List.of("env", "JAVA_TOOL_OPTIONS=-Duser.language=tr"));
-    command.addAll(Jvm.command("64m", "64m", directory, "-XshowSettings:properties", "-version"));
+    command.addAll(
+        Jvm.command("64m", "64m", List.of(directory), "-XshowSettings:properties", "-version"));
 
     assertThat(CommandOutput.of(directory, Duration.ofMinutes(5), command).text())
         .contains("user.language = en");

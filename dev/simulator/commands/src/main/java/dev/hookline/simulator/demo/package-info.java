@@ -1,5 +1,0 @@
-/** The demos, which drive Hookline from the outside, through its ports and with process signals. */
-@NullMarked
-package dev.hookline.simulator.demo;
-
-import org.jspecify.annotations.NullMarked;

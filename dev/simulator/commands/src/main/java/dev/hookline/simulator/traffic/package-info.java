@@ -1,5 +1,0 @@
-/** Sends signed deliveries as a provider would, with retries, and records every attempt. */
-@NullMarked
-package dev.hookline.simulator.traffic;
-
-import org.jspecify.annotations.NullMarked;

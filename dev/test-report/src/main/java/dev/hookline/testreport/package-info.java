@@ -1,5 +1,0 @@
-/** The output of {@code ./hookline test}. The script dev/run-tests starts JUnit's launcher. */
-@NullMarked
-package dev.hookline.testreport;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,210 @@
+package dev.hookline.standalone.system;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.hookline.standalone.servers.npm.NpmPackage;
+import dev.hookline.testsupport.docs.Checkout;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import javax.xml.parsers.DocumentBuilderFactory;
+import javax.xml.xpath.XPath;
+import javax.xml.xpath.XPathFactory;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.w3c.dom.Document;
+import org.yaml.snakeyaml.LoaderOptions;
+import org.yaml.snakeyaml.Yaml;
+import org.yaml.snakeyaml.constructor.SafeConstructor;
+
+/**
+ * Checks docker-compose.yml and the Dockerfile as far as that is possible without a Docker engine.
+ */
+class ComposeFileTest {
+
+  private static final Path ROOT = Checkout.root();
+  private static final String COMPOSE = text("docker-compose.yml");
+  private static final String HOST_PORTS = "deploy/docker/host-ports.yml";
+  private static final String DOCKERFILE = text("deploy/docker/Dockerfile");
+
+  private static String text(String file) {
+    try {
+      return Files.readString(ROOT.resolve(file));
+    } catch (IOException e) {
+      throw new java.io.UncheckedIOException(e);
+    }
+  }
+
+  /**
+   * docker-compose is downloaded if it is missing. If that fails, the test is skipped, except on
+   * Debian 12.
+   */
+  @Test
+  void dockerComposeAcceptsTheFile(@TempDir Path temp) throws Exception {
+    Optional<DockerCompose> compose =
+        DockerCompose.findOrFetch(DockerCompose.makePasswords(temp.resolve("env")));
+    boolean debian = Files.readString(Path.of("/etc/os-release")).contains("=bookworm\n");
+    assumeTrue(compose.isPresent() || debian, "docker-compose is not here and cannot be fetched");
+    compose.orElseThrow().run(Duration.ofMinutes(2), "config", "--quiet");
+  }
+
+  @Test
+  void everyRequiredPasswordIsGeneratedOnceAndNoneHasADefault(@TempDir Path temp) throws Exception {
+    Path file = Files.writeString(temp.resolve("env"), "HOOKLINE_ANALYST_PASSWORD=mine");
+    Map<String, String> first = DockerCompose.makePasswords(file);
+    assertThat(first).containsEntry("HOOKLINE_ANALYST_PASSWORD", "mine");
+    assertThat(first.values()).doesNotHaveDuplicates();
+    assertThat(first.keySet()).isEqualTo(names("\\$\\{(HOOKLINE_\\w+):\\?", COMPOSE));
+    assertThat(DockerCompose.makePasswords(file)).isEqualTo(first);
+    assertThat(Files.getPosixFilePermissions(file))
+        .isEqualTo(PosixFilePermissions.fromString("rw-------"));
+    assertThat(COMPOSE).doesNotContainPattern("PASSWORD:-[^}]");
+  }
+
+  /** Docker builds the services in parallel, so the second build of the same image would fail. */
+  @Test
+  void noTwoServicesOfAStartBuildOneImage() {
+    Map<String, Map<String, Map<String, Object>>> file =
+        new Yaml(new SafeConstructor(new LoaderOptions())).load(COMPOSE);
+    assertThat(file.get("services").values())
+        .filteredOn(service -> service.containsKey("build") && !service.containsKey("profiles"))
+        .hasSize(6)
+        .extracting(service -> service.get("image"))
+        .doesNotHaveDuplicates();
+  }
+
+  @Test
+  void everyServiceHasAMemoryLimitAndEveryServerAHealthCheck() {
+    Map<String, Map<String, Map<String, Object>>> file =
+        new Yaml(new SafeConstructor(new LoaderOptions())).load(COMPOSE);
+    assertThat(file.get("services").values())
+        .allSatisfy(service -> assertThat(service).containsKey("mem_limit"))
+        .filteredOn(service -> service.get("restart").equals("unless-stopped"))
+        .isNotEmpty()
+        .allSatisfy(service -> assertThat(service).containsKey("healthcheck"));
+  }
+
+  @Test
+  void clickHouseLogsOnlyWarningsAndKeepsOneLogTableForDays() throws Exception {
+    String file = "deploy/docker/clickhouse-logs.xml";
+    assertThat(COMPOSE).contains("./" + file + ":/etc/clickhouse-server/config.d/");
+    Document config =
+        DocumentBuilderFactory.newInstance()
+            .newDocumentBuilder()
+            .parse(ROOT.resolve(file).toFile());
+    XPath path = XPathFactory.newInstance().newXPath();
+    assertThat(path.evaluate("/clickhouse/logger/level", config)).isEqualTo("warning");
+    assertThat(path.evaluate("/clickhouse/text_log/@remove", config)).isEqualTo("1");
+    assertThat(path.evaluate("/clickhouse/query_log/ttl", config)).contains("3 DAY");
+  }
+
+  @Test
+  void everyPortIsOnLoopback() {
+    List<String> ports =
+        Pattern.compile("(?m)^ +- \"(.*):\\d+\"$")
+            .matcher(COMPOSE)
+            .results()
+            .map(found -> found.group(1))
+            .toList();
+    String host = "${HOOKLINE_CONSOLE_HOST:-127.0.0.1}";
+    assertThat(COMPOSE).contains("HOOKLINE_CONSOLE_PUBLISHED_ON: \"" + host);
+    assertThat(ports)
+        .hasSize(6)
+        .allMatch(
+            port ->
+                port.startsWith("127.0.0.1:${HOOKLINE_")
+                    || port.startsWith(host + ":${HOOKLINE_CONSOLE_PORT"));
+  }
+
+  @Test
+  void theExampleOfSettingsNamesEveryVariable() {
+    assertThat(names("(?m)^#(HOOKLINE_\\w+)=", text(".env.example")))
+        .isEqualTo(names("\\$\\{(HOOKLINE_\\w+)", COMPOSE + text(HOST_PORTS)));
+  }
+
+  @Test
+  void theWorkerGetsEverySecretOfItsSettings() {
+    Map<String, Map<String, Map<String, Map<String, String>>>> file =
+        new Yaml(new SafeConstructor(new LoaderOptions())).load(COMPOSE);
+    assertThat(file.get("services").get("worker").get("environment").keySet())
+        .containsAll(names("(HOOKLINE_\\w+_(SECRET|PASSWORD|AUTH)):", text("conf/worker.yaml")));
+  }
+
+  @Test
+  void theGatewayReadsTheConnectionsThatCommandsAndWorkerMayWrite() {
+    Map<String, Map<String, Map<String, Object>>> file =
+        new Yaml(new SafeConstructor(new LoaderOptions())).load(COMPOSE);
+    String directory = "/var/lib/hookline/connections";
+    Map.of("gateway", ":ro", "worker", "", "hookline", "")
+        .forEach(
+            (name, mode) -> {
+              Map<String, Object> service = file.get("services").get(name);
+              assertThat(((Map<?, ?>) service.get("environment")).get("HOOKLINE_CONNECTIONS"))
+                  .isEqualTo(directory);
+              assertThat((List<?>) service.get("volumes"))
+                  .anyMatch(("connections:" + directory + mode)::equals);
+            });
+    // Any of the three images may be the first to mount the volume, which then gets this owner.
+    assertThat(
+            DOCKERFILE
+                .lines()
+                .filter(line -> line.contains("-o 10001 -g 10001 -m 700 " + directory)))
+        .hasSize(3);
+  }
+
+  private static Set<String> names(String regex, String text) {
+    Set<String> names = new TreeSet<>();
+    Pattern.compile(regex).matcher(text).results().forEach(found -> names.add(found.group(1)));
+    return names;
+  }
+
+  /**
+   * Otherwise the container tests would cover different server versions than those that Compose
+   * runs.
+   */
+  @Test
+  void theServersAreThoseOfTheTestsOnContainers() throws Exception {
+    Properties images = new Properties();
+    String resource = "/dev/hookline/testsupport/container/images.properties";
+    try (var in = ComposeFileTest.class.getResourceAsStream(resource)) {
+      images.load(in);
+    }
+    assertThat(COMPOSE)
+        .contains("image: " + images.getProperty("kafka") + "\n")
+        .contains("image: " + images.getProperty("redis") + "\n")
+        .contains("image: " + images.getProperty("clickhouse") + "\n");
+  }
+
+  @Test
+  void theImagesHaveTheVersionsOfTheBuild() {
+    String java = pinned("maven.compiler.release");
+    assertThat(DOCKERFILE)
+        .contains("FROM flink:" + pinned("flink.version") + "-java" + java + " ")
+        .containsPattern("FROM eclipse-temurin:" + java + "\\.");
+  }
+
+  @Test
+  void theSimulatorsImageHasTheExamplesInItsCache() {
+    String directory = NpmPackage.OCTOKIT_WEBHOOKS_EXAMPLES.fetch().getFileName().toString();
+    assertThat(DOCKERFILE)
+        .contains("HOOKLINE_CACHE=/opt/hookline/cache\n", "/cache/npm/" + directory);
+  }
+
+  private static String pinned(String property) {
+    Matcher matcher =
+        Pattern.compile("<" + Pattern.quote(property) + ">([^<]+)<").matcher(text("pom.xml"));
+    assertThat(matcher.find()).as(property).isTrue();
+    return matcher.group(1);
+  }
+}

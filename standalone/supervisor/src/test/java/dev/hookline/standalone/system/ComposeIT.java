@@ -1,0 +1,126 @@
+package dev.hookline.standalone.system;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.hookline.standalone.servers.LoopbackPort;
+import dev.hookline.standalone.servers.Password;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+
+/**
+ * Tests the whole system under docker-compose, as on a machine that has only Docker. It runs only
+ * with {@code ./hookline test --containers}, because it needs a Docker engine, the base images
+ * (dev/stand-in-images can build substitutes) and permission to kill the containers' processes. It
+ * uses its own Compose project, ports and volumes, and removes them afterwards.
+ */
+@EnabledIfSystemProperty(
+    named = "hookline.containers",
+    matches = "true",
+    disabledReason = "needs Docker: ./hookline test --long --containers")
+class ComposeIT {
+
+  private static final Duration UP = Duration.ofMinutes(20);
+  private static final Duration SHORT = Duration.ofSeconds(60);
+  private static final Duration RECOVERY = Duration.ofMinutes(5);
+
+  private final DockerCompose compose = DockerCompose.need(environment());
+
+  private static Map<String, String> environment() {
+    Map<String, String> environment = new HashMap<>();
+    for (String port :
+        List.of("GATEWAY", "ADMIN", "CONSOLE", "WORKER", "FLINK", "KAFKA", "CLICKHOUSE")) {
+      environment.put("HOOKLINE_" + port + "_PORT", Integer.toString(LoopbackPort.free()));
+    }
+    for (Password password : Password.values()) {
+      environment.put("HOOKLINE_" + password + "_PASSWORD", password.label() + "-of-the-test");
+    }
+    environment.put("COMPOSE_PROJECT_NAME", "hookline-test");
+    environment.put("COMPOSE_HTTP_TIMEOUT", "300");
+    return environment;
+  }
+
+  @AfterEach
+  void removeAll() throws IOException {
+    compose.run(UP, "down", "--volumes");
+  }
+
+  @Test
+  void whatWasAcknowledgedIsCountedOnceThroughKillsAndANewStartOfAll() throws Exception {
+    compose.run(UP, "up", "--detach", "--build");
+    compose.run(UP, "build", "simulator"); // 'up' builds no service of a profile.
+    awaitPassed();
+    hookline("demo", "--events", "300");
+    await("every container is healthy")
+        .atMost(RECOVERY)
+        .pollInterval(Duration.ofSeconds(2))
+        .untilAsserted(
+            () ->
+                assertThat(compose.run(SHORT, "ps"))
+                    .contains("(healthy)")
+                    .doesNotContain("(unhealthy)", "starting)"));
+    for (String service : List.of("jobmanager", "taskmanager", "kafka", "clickhouse")) {
+      kill(service);
+      awaitPassed();
+    }
+    hookline("demo", "--events", "300");
+    long accepted = hookline("audit").path("accepted").asLong();
+    compose.run(UP, "down");
+    compose.run(UP, "up", "--detach");
+    awaitPassed();
+    assertThat(hookline("audit").path("accepted").asLong())
+        .as("events after a new start on the same volumes")
+        .isEqualTo(accepted)
+        .isEqualTo(600);
+  }
+
+  private void awaitPassed() {
+    await("every part is up and the job runs")
+        .atMost(RECOVERY)
+        .pollInterval(Duration.ofSeconds(2))
+        .untilAsserted(() -> hookline("status"));
+  }
+
+  /** Runs a command in a container, asserts that it succeeds, and returns its JSON result. */
+  private JsonNode hookline(String... arguments) throws IOException {
+    String service = arguments[0].equals("demo") ? "simulator" : "hookline";
+    List<String> command = new ArrayList<>(List.of("run", "--rm", "-T", service));
+    command.addAll(List.of(arguments));
+    command.add("--json");
+    String last =
+        Stream.of(compose.run(RECOVERY, command.toArray(String[]::new)).split("\n"))
+            .filter(line -> line.startsWith("{"))
+            .reduce((first, second) -> second)
+            .orElseThrow();
+    return new ObjectMapper().readTree(last);
+  }
+
+  /**
+   * Kills a service's process and waits for its restart. Killing the container would not work,
+   * because Docker does not restart a container that it was asked to kill.
+   */
+  private void kill(String service) throws IOException {
+    String container = compose.run(SHORT, "ps", "-q", service).lines().findFirst().orElseThrow();
+    String former = inspect(container, "{{.State.Pid}}");
+    DockerCompose.succeed(List.of("kill", "-9", former), Map.of(), SHORT);
+    await(service + " is started again")
+        .atMost(RECOVERY)
+        .until(() -> !List.of(former, "0").contains(inspect(container, "{{.State.Pid}}")));
+  }
+
+  private static String inspect(String container, String format) throws IOException {
+    return DockerCompose.succeed(
+            List.of("docker", "inspect", "-f", format, container), Map.of(), SHORT)
+        .strip();
+  }
+}

@@ -1,0 +1,79 @@
+package dev.hookline.standalone.system;
+
+import static dev.hookline.standalone.system.StackUnderTest.poll;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.hookline.cli.installation.Installation;
+import dev.hookline.standalone.supervisor.StackDirectory;
+import dev.hookline.status.Figure;
+import dev.hookline.testsupport.browser.Browser;
+import dev.hookline.testsupport.docs.Checkout;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+
+/** Tests what the console reads from a running gateway and job. {@link DemoIT} runs these tests. */
+abstract class PipelinePageChecks {
+  private static final Duration TIMEOUT = Duration.ofMinutes(3);
+
+  private final Installation installation;
+  private final boolean hasRedis;
+
+  PipelinePageChecks(Path home) {
+    installation = Installation.load(new StackDirectory(home).installationFile(), System.getenv());
+    hasRedis = new StackDirectory(home).state().orElseThrow().has("redis");
+  }
+
+  @Test
+  void thePageShowsAllFigures() throws IOException {
+    assumeTrue(hasRedis, "the demo runs without Redis, whose state the page shows as unknown");
+    try (Browser browser = new Browser()) {
+      browser.open(installation.console().orElseThrow() + "/?page=pipeline");
+
+      browser.awaitText("#completeness", "All accepted events counted");
+      browser.awaitText("[data-figure=rows]", Integer.toString(DemoIT.EVENTS));
+      browser.awaitTrue("!/–|Unknown/.test(document.querySelector('.drawing').textContent)");
+      assertThat(browser.takeErrors()).isEmpty();
+    }
+  }
+
+  @Test
+  void everyMetricThatAnAlertRuleNamesIsExported() throws IOException {
+    String rules = Files.readString(Checkout.root().resolve("deploy/prometheus/alerts.yml"));
+    // This metric exists only while an event has waited for a day; CompletenessTest shows it.
+    String expiry = "hookline_pipeline_" + Figure.UNREAD_EXPIRY_TIMESTAMP_SECONDS.label();
+    // Without an application, this metric is absent, and its part of the rule matches nothing.
+    String ofApplication = "hookline_pipeline_facts_age_seconds";
+    List<String> names =
+        Pattern.compile("hookline_(gateway|pipeline)\\w+")
+            .matcher(rules)
+            .results()
+            .map(name -> name.group())
+            .filter(name -> !name.equals(expiry) && !name.equals(ofApplication))
+            .toList();
+    poll("the metrics")
+        .untilAsserted(
+            () ->
+                assertThat(
+                        metrics(installation.firstAdmin())
+                            + metrics(installation.console().orElseThrow()))
+                    .contains(names));
+  }
+
+  private static String metrics(URI server) throws IOException, InterruptedException {
+    return HttpClient.newHttpClient()
+        .send(
+            HttpRequest.newBuilder(server.resolve("/metrics")).timeout(TIMEOUT).build(),
+            HttpResponse.BodyHandlers.ofString())
+        .body();
+  }
+}
