@@ -12,7 +12,7 @@ import java.util.ServiceLoader;
 /**
  * Adds commands to {@code hookline}. Implementations are found with {@link ServiceLoader}, so the
  * available commands depend on the class path. For example, the production image lacks the commands
- * of the local stack and of the simulator.
+ * of the local stack.
  */
 public interface CliPlugin {
 

@@ -3,12 +3,14 @@ package dev.hookline.schema;
 import dev.hookline.clients.clickhouse.SqlFiles;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The tables and views of the pipeline, or of a {@link SchemaPlugin}. Each schema has a migration
- * log of its own, and all share one database.
+ * The tables and views of the pipeline, or of an {@link ApplicationSchema}. Each schema has a
+ * migration log of its own, and all share one database.
  *
  * @param migrations by ascending version; the first one creates the {@link #log}
  */
@@ -36,19 +38,23 @@ public record Schema(String name, List<Migration> migrations, List<View> views) 
 
   /** Returns the schemas of this build, in the order in which they are migrated. */
   public static List<Schema> all() {
-    Stream<Schema> plugins =
-        SchemaPlugin.all().stream().map(plugin -> read(plugin.name(), plugin.getClass()));
-    return Stream.concat(Stream.of(pipeline()), plugins).toList();
+    Optional<Schema> application =
+        ApplicationSchema.INSTALLED.map(
+            schema ->
+                read(
+                    schema.name(),
+                    directory -> SqlFiles.beside(ApplicationSchema.FILE, directory)));
+    return Stream.concat(Stream.of(pipeline()), application.stream()).toList();
   }
 
   /** Returns the pipeline's schema. */
   public static Schema pipeline() {
-    return read(PIPELINE, Schema.class);
+    return read(PIPELINE, directory -> new SqlFiles(Schema.class, directory));
   }
 
-  private static Schema read(String name, Class<?> module) {
-    SqlFiles migrations = new SqlFiles(module, "migrations");
-    SqlFiles views = new SqlFiles(module, "views");
+  private static Schema read(String name, Function<String, SqlFiles> directories) {
+    SqlFiles migrations = directories.apply("migrations");
+    SqlFiles views = directories.apply("views");
     return new Schema(
         name,
         migrations.list().stream().map(file -> Migration.of(file, migrations.read(file))).toList(),

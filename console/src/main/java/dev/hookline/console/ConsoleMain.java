@@ -23,6 +23,6 @@ public final class ConsoleMain {
         .ifPresent(
             stack ->
                 HttpCredentials.useAll(config.flink(), config.admin(), config.worker(), stack));
-    new ConsoleServer(config, ConsolePlugin.all()).start();
+    new ConsoleServer(config).start();
   }
 }

@@ -3,8 +3,11 @@ package dev.hookline.console;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.hookline.application.Application;
+import dev.hookline.application.ApplicationPages;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.ClickHouseException;
+import dev.hookline.panels.ApiRequest;
 import dev.hookline.panels.ConfiguredSourceReader;
 import dev.hookline.panels.ParameterException;
 import dev.hookline.panels.PeopleVisibility;
@@ -43,7 +46,8 @@ public final class ConsoleServer implements AutoCloseable {
   private final Javalin server;
 
   /** Creates a server that does not listen yet. */
-  public ConsoleServer(ConsoleConfig config, List<ConsolePlugin> plugins) {
+  public ConsoleServer(ConsoleConfig config) {
+    ApplicationPages application = Application.load().pages();
     clickhouse = config.clickhouse().auditor();
     configured = new ConfiguredSourceReader(config.admin().all().get(0));
 
@@ -55,8 +59,8 @@ public final class ConsoleServer implements AutoCloseable {
               javalin.jetty.modifyServer(
                   jetty -> jetty.addBean(new NetworkConnectionLimit(MAX_CONNECTIONS, jetty)));
               addRoutes(javalin, config);
-              addEndpoints(javalin, plugins);
-              addWebFiles(javalin, new WebFiles(plugins));
+              addEndpoints(javalin, application);
+              addWebFiles(javalin, new WebFiles(application));
             });
   }
 
@@ -121,9 +125,9 @@ public final class ConsoleServer implements AutoCloseable {
     }
   }
 
-  private void addEndpoints(JavalinConfig javalin, List<ConsolePlugin> plugins) {
+  private void addEndpoints(JavalinConfig javalin, ApplicationPages application) {
     Map<String, Function<ApiRequest, Object>> endpoints = new HashMap<>(PipelineApi.endpoints());
-    plugins.forEach(plugin -> endpoints.putAll(plugin.endpoints()));
+    endpoints.putAll(application.endpoints());
     endpoints.forEach(
         (name, endpoint) ->
             javalin.routes.get("/api/" + name, request -> sendCached(request, name, endpoint)));

@@ -1,6 +1,7 @@
 package dev.hookline.console;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.hookline.panels.ApiRequest;
 import dev.hookline.panels.ConfiguredSourceReader;
 import dev.hookline.panels.EventLog;
 import dev.hookline.panels.OrganisationReader;

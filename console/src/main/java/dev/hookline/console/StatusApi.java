@@ -2,6 +2,7 @@ package dev.hookline.console;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.hookline.application.ApplicationProgress;
 import dev.hookline.panels.PeopleVisibility;
 import dev.hookline.status.Completeness;
 import dev.hookline.status.Figure;
@@ -99,8 +100,8 @@ final class StatusApi {
 
   private static List<String> staleDataWarnings(
       Status status, String org, PeopleVisibility people) {
-    boolean withErrors = people == PeopleVisibility.VISIBLE;
-    return status.application().warnings(org, withErrors);
+    ApplicationProgress.Organisation progress = status.application().of(org);
+    return people == PeopleVisibility.VISIBLE ? progress.warningsWithErrors() : progress.warnings();
   }
 
   private static List<String> outagesWithoutErrors(Status status) {

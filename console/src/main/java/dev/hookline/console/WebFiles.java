@@ -2,12 +2,12 @@ package dev.hookline.console;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.hookline.application.ApplicationPages;
 import io.javalin.http.Context;
 import io.javalin.http.NotFoundResponse;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
@@ -32,10 +32,10 @@ final class WebFiles {
 
   private final Map<String, WebFile> files = new ConcurrentHashMap<>();
 
-  private final List<ConsolePlugin> plugins;
+  private final ApplicationPages application;
 
-  WebFiles(List<ConsolePlugin> plugins) {
-    this.plugins = plugins;
+  WebFiles(ApplicationPages application) {
+    this.application = application;
   }
 
   /** Sends a file. Javalin turns the response into a 304 if the request has a matching ETag. */
@@ -56,20 +56,20 @@ final class WebFiles {
         throw new NotFoundResponse("There is no such file.");
       }
       byte[] content =
-          name.equals("index.html") ? withPlugins(in.readAllBytes()) : in.readAllBytes();
+          name.equals("index.html") ? withApplication(in.readAllBytes()) : in.readAllBytes();
       return new WebFile(content, "\"" + UUID.nameUUIDFromBytes(content) + "\"");
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
-  private byte[] withPlugins(byte[] page) {
+  private byte[] withApplication(byte[] page) {
     StringBuilder tags = new StringBuilder();
-    for (ConsolePlugin plugin : plugins) {
-      for (String sheet : plugin.styleSheets()) {
-        tags.append("<link rel=\"stylesheet\" href=\"./%s\">".formatted(sheet));
-      }
-      tags.append("<script type=\"module\" src=\"./%s\"></script>".formatted(plugin.script()));
+    for (String sheet : application.styleSheets()) {
+      tags.append("<link rel=\"stylesheet\" href=\"./%s\">".formatted(sheet));
+    }
+    for (String script : application.scripts()) {
+      tags.append("<script type=\"module\" src=\"./%s\"></script>".formatted(script));
     }
     return new String(page, UTF_8).replace("<!-- plugins -->", tags).getBytes(UTF_8);
   }

@@ -56,7 +56,6 @@ public class ConsoleBrowser implements AutoCloseable {
   private final Map<PeopleVisibility, Integer> ports = new EnumMap<>(PeopleVisibility.class);
   private final MigratedDatabase database;
   private final Path directory;
-  private final List<ConsolePlugin> plugins;
   private final StubServer stub;
   private final Browser browser;
 
@@ -64,9 +63,7 @@ public class ConsoleBrowser implements AutoCloseable {
    * Starts the browser, or skips the test class if there is no Chromium. The database may be filled
    * later.
    */
-  public ConsoleBrowser(MigratedDatabase database, Path directory, List<ConsolePlugin> plugins)
-      throws IOException {
-    this.plugins = plugins;
+  public ConsoleBrowser(MigratedDatabase database, Path directory) throws IOException {
     this.database = database;
     this.directory = directory;
     browser = new Browser();
@@ -122,7 +119,7 @@ public class ConsoleBrowser implements AutoCloseable {
 
   /** Starts another console, and returns its port. */
   public int startConsole(String clickHouseUrl, PeopleVisibility people) {
-    ConsoleServer console = new ConsoleServer(config(clickHouseUrl, people), plugins);
+    ConsoleServer console = new ConsoleServer(config(clickHouseUrl, people));
     consoles.add(console);
     return console.start();
   }

@@ -271,7 +271,7 @@ class ConsoleServerIT {
   }
 
   private void start(Map<String, String> changes) {
-    console = new ConsoleServer(config(changes), List.of());
+    console = new ConsoleServer(config(changes));
     port = console.start();
   }
 

@@ -42,7 +42,7 @@ class PipelinePageIT {
   @BeforeAll
   static void start() throws IOException {
     database = MigratedDatabase.empty(SERVERS.clickHouse());
-    console = new ConsoleBrowser(database, directory, List.of());
+    console = new ConsoleBrowser(database, directory);
     browser = console.browser();
     insertEvents(database.writer());
     // The events are marked as late, because the hourly view counts late events directly from this

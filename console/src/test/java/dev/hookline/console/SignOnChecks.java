@@ -61,8 +61,6 @@ public abstract class SignOnChecks {
   /** Returns the database, which must contain the GitHub event e1 of acme, with a person in it. */
   protected abstract MigratedDatabase database();
 
-  protected abstract List<ConsolePlugin> plugins();
-
   /**
    * Returns the query strings with which to request a route. Each is appended to {@code ?org=acme}.
    */
@@ -177,7 +175,7 @@ public abstract class SignOnChecks {
             "queryTimeout",
             "1min"));
     values.putAll(changes);
-    console = new ConsoleServer(Settings.of(ConsoleConfig.class, values), plugins());
+    console = new ConsoleServer(Settings.of(ConsoleConfig.class, values));
     port = console.start();
   }
 }

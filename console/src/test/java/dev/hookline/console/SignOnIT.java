@@ -41,11 +41,6 @@ class SignOnIT extends SignOnChecks {
   }
 
   @Override
-  protected List<ConsolePlugin> plugins() {
-    return List.of();
-  }
-
-  @Override
   protected List<String> queries(String path) {
     return path.equals("/api/panel")
         ? PanelParser.pipelinePanels().stream().map(panel -> "&name=" + panel.name()).toList()

@@ -1,6 +1,6 @@
 package dev.hookline.factstore;
 
-import dev.hookline.audit.AuditCheck;
+import dev.hookline.application.AuditCheck;
 
 /** The part of an audit that recomputes all facts and compares them with the stored rows. */
 public final class FactCheck implements AuditCheck {

@@ -1,7 +1,7 @@
 package dev.hookline.factstore;
 
-import dev.hookline.audit.AuditCheck;
-import dev.hookline.audit.AuditCheck.Result;
+import dev.hookline.application.AuditCheck;
+import dev.hookline.application.AuditCheck.Result;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseException;
 import dev.hookline.clients.clickhouse.Sql;

@@ -1,11 +1,11 @@
 package dev.hookline.factstore;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.hookline.application.ApplicationProgress;
 import dev.hookline.clients.Numbers;
 import dev.hookline.clients.Sleeper;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
-import dev.hookline.clients.progress.ApplicationProgress;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

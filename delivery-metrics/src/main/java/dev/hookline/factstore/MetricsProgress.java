@@ -1,14 +1,19 @@
 package dev.hookline.factstore;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.hookline.application.ApplicationProgress;
+import dev.hookline.application.ApplicationProgress.Failure;
+import dev.hookline.application.ApplicationProgress.Organisation;
+import dev.hookline.application.UpdateInProgressException;
 import dev.hookline.clients.Numbers;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
-import dev.hookline.clients.progress.ApplicationProgress;
-import dev.hookline.clients.progress.UpdateInProgressException;
+import dev.hookline.factstore.FactProgress.Reading;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,7 +22,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Makes the {@link FactProgress} available to {@code hookline status} and to the alert rules. */
-public final class MetricsProgress implements ApplicationProgress {
+public final class MetricsProgress {
 
   /**
    * How far the facts may lag while the worker is down before a warning is shown. It is long enough
@@ -25,19 +30,26 @@ public final class MetricsProgress implements ApplicationProgress {
    */
   private static final Duration MAX_UNATTENDED_AGE = Duration.ofSeconds(20);
 
-  @Override
-  public Snapshot read(ClickHouseClient clickHouse) {
-    return new FactSnapshot(new FactProgress(clickHouse).read());
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  private MetricsProgress() {}
+
+  public static ApplicationProgress of(Reading facts) {
+    return new ApplicationProgress(
+        facts.now(),
+        org -> organisation(org, facts.of(org)),
+        figures(facts),
+        Map.of("facts", statusRow(facts)),
+        statusFields(facts));
   }
 
-  @Override
-  public Snapshot unavailable() {
-    return new FactSnapshot(
-        new FactProgress.Reading(Instant.EPOCH, Instant.EPOCH, Map.of(), List.of()));
+  /** Returns the progress of a database in which no facts were computed. */
+  public static ApplicationProgress unknown() {
+    return of(new Reading(Instant.EPOCH, Instant.EPOCH, Map.of(), List.of()));
   }
 
-  @Override
-  public Runnable beginQuery(ClickHouseClient clickHouse, String org, Set<String> tables) {
+  /** Implements {@link dev.hookline.application.Application#beginQuery}. */
+  public static Runnable beginQuery(ClickHouseClient clickHouse, String org, Set<String> tables) {
     if (FactTable.ALL.stream().map(FactTable::name).noneMatch(tables::contains)) {
       return () -> {};
     }
@@ -54,94 +66,63 @@ public final class MetricsProgress implements ApplicationProgress {
     }
   }
 
-  record FactSnapshot(FactProgress.Reading facts) implements Snapshot {
+  private static Organisation organisation(String org, Reading facts) {
+    return new Organisation(
+        facts.currentAt(),
+        "the worker to update the facts of " + org,
+        Optional.of(facts.describe()),
+        lag(facts, FactProgress.MAX_AGE, FactProgress.ADVICE),
+        lag(facts, MAX_UNATTENDED_AGE, "The worker computes them, and does not respond. Start it."),
+        facts.failures().stream().findFirst().map(first -> failure(org, first.scope())),
+        facts.warnings(/* withErrors= */ false),
+        facts.warnings(/* withErrors= */ true));
+  }
 
-    @Override
-    public Instant readAt() {
-      return facts.now();
-    }
+  private static Optional<String> lag(Reading facts, Duration maxAge, String advice) {
+    return facts.age().compareTo(maxAge) <= 0
+        ? Optional.empty()
+        : Optional.of(facts.describe() + " " + advice);
+  }
 
-    @Override
-    public Optional<String> pendingWork(String org, Instant writtenAt) {
-      return facts.of(org).includes(writtenAt)
-          ? Optional.empty()
-          : Optional.of("the worker to update the facts of " + org);
-    }
+  private static Failure failure(String org, String scope) {
+    return new Failure(
+        "the facts of " + scope + ", which cannot be computed, in " + org,
+        "The worker cannot compute some facts, and keeps their old values."
+            + " 'hookline status' names them, with the error.");
+  }
 
-    @Override
-    public Optional<String> failedWork(String org) {
-      return facts.of(org).failures().stream()
-          .findFirst()
-          .map(first -> "the facts of " + first.scope() + ", which cannot be computed, in " + org);
-    }
+  private static Map<String, Double> figures(Reading facts) {
+    double failedScopes = (double) facts.failedScopes();
+    return facts.hasFacts()
+        ? Map.of("failed_scopes", failedScopes, "facts_age_seconds", ageSeconds(facts))
+        : Map.of("failed_scopes", failedScopes);
+  }
 
-    @Override
-    public Optional<String> failureReason(String org) {
-      return facts.of(org).failures().isEmpty()
-          ? Optional.empty()
-          : Optional.of(
-              "The worker cannot compute some facts, and keeps their old values."
-                  + " 'hookline status' names them, with the error.");
+  private static String statusRow(Reading facts) {
+    if (!facts.hasFacts()) {
+      return "none yet; the worker's task 'facts' computes them";
     }
+    Instant currentAt = facts.currentAt().truncatedTo(ChronoUnit.SECONDS);
+    return "current until %s, %s ago".formatted(currentAt, Numbers.duration(ageSeconds(facts)))
+        + (facts.behind().isEmpty() ? "" : "; organisations behind: " + facts.behind().size())
+        + (facts.failedScopes() == 0 ? "" : "; failed scopes: " + facts.failedScopes());
+  }
 
-    @Override
-    public Optional<String> lagReason(String org, boolean isWorkerDown) {
-      FactProgress.Reading reading = facts.of(org);
-      if (reading.age().compareTo(isWorkerDown ? MAX_UNATTENDED_AGE : FactProgress.MAX_AGE) <= 0) {
-        return Optional.empty();
-      }
-      String advice =
-          isWorkerDown
-              ? "The worker computes them, and does not respond. Start it."
-              : FactProgress.ADVICE;
-      return Optional.of(reading.describe() + " " + advice);
-    }
+  private static Map<String, JsonNode> statusFields(Reading facts) {
+    ObjectNode behind = JSON.createObjectNode();
+    facts.behind().forEach(org -> behind.put(org, currentAt(facts.of(org))));
+    Map<String, JsonNode> fields = new LinkedHashMap<>();
+    fields.put("facts_current_at", JSON.valueToTree(currentAt(facts)));
+    fields.put("facts_behind", behind);
+    fields.put("failed_scopes", JSON.valueToTree(facts.failures()));
+    return fields;
+  }
 
-    @Override
-    public Optional<String> summary(String org) {
-      return Optional.of(facts.of(org).describe());
-    }
+  private static double ageSeconds(Reading facts) {
+    return facts.age().toMillis() / 1000.0;
+  }
 
-    @Override
-    public List<String> warnings(String org, boolean withErrors) {
-      return facts.of(org).warnings(withErrors);
-    }
-
-    @Override
-    public Map<String, Double> figures() {
-      double failedScopes = (double) facts.failedScopes();
-      return facts.hasFacts()
-          ? Map.of("failed_scopes", failedScopes, "facts_age_seconds", ageSeconds())
-          : Map.of("failed_scopes", failedScopes);
-    }
-
-    @Override
-    public Map<String, String> statusRows() {
-      if (!facts.hasFacts()) {
-        return Map.of("facts", "none yet; the worker's task 'facts' computes them");
-      }
-      Instant currentAt = facts.currentAt().truncatedTo(ChronoUnit.SECONDS);
-      return Map.of(
-          "facts",
-          "current until %s, %s ago".formatted(currentAt, Numbers.duration(ageSeconds()))
-              + (facts.behind().isEmpty() ? "" : "; organisations behind: " + facts.behind().size())
-              + (facts.failedScopes() == 0 ? "" : "; failed scopes: " + facts.failedScopes()));
-    }
-
-    @Override
-    public void addFields(ObjectNode status) {
-      status.put("facts_current_at", currentAt(facts));
-      ObjectNode behind = status.putObject("facts_behind");
-      facts.behind().forEach(org -> behind.put(org, currentAt(facts.of(org))));
-      status.set("failed_scopes", new ObjectMapper().valueToTree(facts.failures()));
-    }
-
-    private double ageSeconds() {
-      return facts.age().toMillis() / 1000.0;
-    }
-
-    private static @Nullable String currentAt(FactProgress.Reading reading) {
-      return reading.hasFacts() ? reading.currentAt().toString() : null;
-    }
+  private static @Nullable String currentAt(Reading facts) {
+    return facts.hasFacts() ? facts.currentAt().toString() : null;
   }
 }

@@ -1,6 +1,6 @@
 package dev.hookline.factstore;
 
-import dev.hookline.audit.AuditCheck;
+import dev.hookline.application.AuditCheck;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.hookline.factstore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hookline.audit.AuditCheck;
+import dev.hookline.application.Application;
 import dev.hookline.audit.AuditLog;
 import dev.hookline.audit.AuditReport;
 import dev.hookline.audit.AuditedLog;
@@ -86,7 +86,7 @@ class FactCheckIT extends AuditedLog {
 
   private static AuditReport auditWithFacts(Duration timeout, Consumer<AuditReport> beforeCheck)
       throws InterruptedException {
-    return audit(AuditCheck.load(), Optional.empty(), timeout, beforeCheck);
+    return audit(Application.load().auditCheck(), Optional.empty(), timeout, beforeCheck);
   }
 
   private void computeTheFacts() {

@@ -3,11 +3,11 @@ package dev.hookline.factstore;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hookline.audit.AuditCheck;
+import dev.hookline.application.AuditCheck;
 import dev.hookline.audit.FakeSleeper;
-import dev.hookline.audit.WaitBudget;
 import dev.hookline.clients.Sleeper;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.progress.WaitBudget;
 import dev.hookline.contract.EventIdentity;
 import dev.hookline.provider.EventLoader;
 import dev.hookline.schema.MigrationSettings;

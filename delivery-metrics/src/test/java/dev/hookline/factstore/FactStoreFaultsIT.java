@@ -3,7 +3,7 @@ package dev.hookline.factstore;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.hookline.clients.progress.UpdateInProgressException;
+import dev.hookline.application.UpdateInProgressException;
 import dev.hookline.model.Tag;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.testsupport.proxy.ClickHouseProxy;
@@ -249,9 +249,8 @@ class FactStoreFaultsIT extends FactStoreFixture {
 
   @Test
   void onlyAQueryOfTheFactsIsRepeatedAfterAnUpdate() {
-    MetricsProgress progress = new MetricsProgress();
-    Runnable ofFacts = progress.beginQuery(writer, "acme", Set.of("mine", "fact_issues"));
-    Runnable ofEvents = progress.beginQuery(writer, "acme", Set.of("normalized_events"));
+    Runnable ofFacts = MetricsProgress.beginQuery(writer, "acme", Set.of("mine", "fact_issues"));
+    Runnable ofEvents = MetricsProgress.beginQuery(writer, "acme", Set.of("normalized_events"));
     insert(issue(1, 7, "second"));
     store.update();
 

@@ -5,7 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.hookline.clients.progress.ApplicationProgress;
+import dev.hookline.application.Application;
+import dev.hookline.application.ApplicationProgress;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -18,8 +19,8 @@ class MetricsProgressTest {
 
   @Test
   void withoutTheWorkerTheFactsAreSoonBehind() {
-    assertThat(snapshot(20).lagReason(ALL, true)).isEmpty();
-    assertThat(snapshot(21).lagReason(ALL, true).orElseThrow())
+    assertThat(snapshot(20).of(ALL).lagWithoutWorker()).isEmpty();
+    assertThat(snapshot(21).of(ALL).lagWithoutWorker().orElseThrow())
         .startsWith("The metrics are current until 2026-03-02T14:00:00Z.")
         .endsWith("Start it.");
   }
@@ -27,24 +28,23 @@ class MetricsProgressTest {
   @ParameterizedTest
   @CsvSource({"30, false", "31, true"})
   void oldFactsConcernOnlyTheirOrganisation(int ageSeconds, boolean isBehind) {
-    ApplicationProgress.Snapshot snapshot = snapshot(ageSeconds);
+    ApplicationProgress snapshot = snapshot(ageSeconds);
 
-    assertThat(snapshot.lagReason(ALL, false).isPresent()).isEqualTo(isBehind);
-    assertThat(snapshot.lagReason("busy", false).isPresent()).isEqualTo(isBehind);
-    assertThat(snapshot.lagReason("quiet", false)).isEmpty();
+    assertThat(snapshot.of(ALL).lag().isPresent()).isEqualTo(isBehind);
+    assertThat(snapshot.of("busy").lag().isPresent()).isEqualTo(isBehind);
+    assertThat(snapshot.of("quiet").lag()).isEmpty();
   }
 
   @Test
   void aFailedScopeConcernsOnlyItsOrganisation() {
-    ApplicationProgress.Snapshot snapshot =
+    ApplicationProgress snapshot =
         snapshot(5, new FactProgress.Failure("busy", 1, "ci/github/7", "a bug"));
 
-    assertThat(snapshot.failureReason(ALL)).isPresent();
-    assertThat(snapshot.failureReason("busy")).isPresent();
-    assertThat(snapshot.failureReason("quiet")).isEmpty();
-    assertThat(snapshot.failedWork("busy"))
+    assertThat(snapshot.of(ALL).failure()).isPresent();
+    assertThat(snapshot.of("busy").failure()).isPresent();
+    assertThat(snapshot.of("quiet").failure()).isEmpty();
+    assertThat(snapshot.of("busy").failure().map(ApplicationProgress.Failure::work))
         .contains("the facts of ci/github/7, which cannot be computed, in busy");
-    assertThat(snapshot.failedWork("quiet")).isEmpty();
     assertThat(snapshot.figures())
         .isEqualTo(Map.of("facts_age_seconds", 5.0, "failed_scopes", 1.0));
   }
@@ -53,7 +53,7 @@ class MetricsProgressTest {
   void theStatusKeepsItsFieldsWhileClickHouseIsDown() {
     ObjectNode status = JsonNodeFactory.instance.objectNode();
 
-    ApplicationProgress.load().unavailable().addFields(status);
+    status.setAll(Application.load().unknownProgress().statusFields());
 
     assertThat(status.toString())
         .isEqualTo("{\"facts_current_at\":null,\"facts_behind\":{},\"failed_scopes\":[]}");
@@ -63,10 +63,9 @@ class MetricsProgressTest {
    * Returns a snapshot in which the facts of "busy" have the given age, and those of "quiet" are
    * current.
    */
-  private static ApplicationProgress.Snapshot snapshot(
-      int ageSeconds, FactProgress.Failure... failures) {
+  private static ApplicationProgress snapshot(int ageSeconds, FactProgress.Failure... failures) {
     Instant currentAt = NOW.minusSeconds(ageSeconds);
-    return new MetricsProgress.FactSnapshot(
+    return MetricsProgress.of(
         new FactProgress.Reading(
             NOW, currentAt, Map.of("busy", currentAt, "quiet", NOW), List.of(failures)));
   }

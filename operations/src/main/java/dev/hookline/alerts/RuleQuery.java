@@ -3,13 +3,13 @@ package dev.hookline.alerts;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.hookline.application.Application;
+import dev.hookline.application.UpdateInProgressException;
 import dev.hookline.clients.Sleeper;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.ClickHouseException;
 import dev.hookline.clients.clickhouse.QueryWords;
 import dev.hookline.clients.clickhouse.Sql;
-import dev.hookline.clients.progress.ApplicationProgress;
-import dev.hookline.clients.progress.UpdateInProgressException;
 import dev.hookline.outbox.Message;
 import dev.hookline.outbox.Outbox;
 import java.time.Duration;
@@ -78,7 +78,7 @@ public final class RuleQuery {
   private final AlertRule rule;
   private final MessageFactory factory;
   private final ClickHouseClient clickhouse;
-  private final ApplicationProgress application = ApplicationProgress.load();
+  private final Application application = Application.load();
   private final Set<String> words;
   private final Map<String, String> types = new LinkedHashMap<>();
 

@@ -1,5 +1,7 @@
 package dev.hookline.audit;
 
+import dev.hookline.application.Application;
+import dev.hookline.application.AuditCheck;
 import dev.hookline.clients.Connections;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.Sleeper;
@@ -10,6 +12,7 @@ import dev.hookline.clients.kafka.WebhookLog;
 import dev.hookline.clients.progress.JobBarrier;
 import dev.hookline.clients.progress.JobProgress;
 import dev.hookline.clients.progress.ProgressListener;
+import dev.hookline.clients.progress.WaitBudget;
 import dev.hookline.contract.DecodeResult;
 import dev.hookline.contract.EventIdentity;
 import dev.hookline.contract.RecordCodec;
@@ -79,7 +82,7 @@ public final class Audit {
       Optional<Instant> since,
       Duration timeout,
       ProgressListener progress) {
-    this(connections, AuditCheck.load(), since, timeout, Sleeper.SYSTEM, progress);
+    this(connections, Application.load().auditCheck(), since, timeout, Sleeper.SYSTEM, progress);
   }
 
   Audit(

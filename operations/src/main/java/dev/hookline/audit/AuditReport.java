@@ -2,6 +2,7 @@ package dev.hookline.audit;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.hookline.application.AuditCheck;
 import dev.hookline.clients.kafka.OffsetRanges;
 import dev.hookline.status.StoredLosses;
 import dev.hookline.tables.TableComparison;

@@ -1,5 +1,6 @@
 package dev.hookline.audit;
 
+import dev.hookline.application.AuditCheck;
 import dev.hookline.clients.Connections;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.Sleeper;

@@ -1,5 +1,6 @@
 package dev.hookline.audit;
 
+import dev.hookline.application.AuditCheck;
 import dev.hookline.clients.Connections;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.Sleeper;
@@ -7,6 +8,7 @@ import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.kafka.OffsetRanges;
 import dev.hookline.clients.kafka.WebhookLog;
 import dev.hookline.clients.progress.JobProgress;
+import dev.hookline.clients.progress.WaitBudget;
 import dev.hookline.tables.TableComparison;
 import java.time.Duration;
 import java.time.Instant;

@@ -4,6 +4,7 @@ import dev.hookline.clients.Sleeper;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.clients.kafka.OffsetRanges;
+import dev.hookline.clients.progress.WaitBudget;
 import dev.hookline.status.StoredLosses;
 import dev.hookline.tables.TableComparison;
 import dev.hookline.tables.TableComparison.Scope;

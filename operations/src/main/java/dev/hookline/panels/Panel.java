@@ -36,7 +36,7 @@ import java.util.regex.Pattern;
  * @param unit what the vertical axis counts, such as events; empty for a table
  * @param about a description. Its first sentence is the caption, of at most 60 characters. The web
  *     page shows the other sentences behind "Explain"
- * @param explains the name of the panel's explanation, if a console plugin provides one. An
+ * @param explains the name of the panel's explanation, if an application provides one. An
  *     explanation lists the rows behind the numbers
  * @param options the module-specific keys and values in the SQL file's header; see {@link
  *     PanelParser}

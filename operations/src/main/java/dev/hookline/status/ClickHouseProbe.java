@@ -1,16 +1,17 @@
 package dev.hookline.status;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.hookline.application.Application;
+import dev.hookline.application.ApplicationProgress;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.ClickHouseException;
 import dev.hookline.clients.clickhouse.Sql;
-import dev.hookline.clients.progress.ApplicationProgress;
-import dev.hookline.status.Observation.Application;
 import dev.hookline.status.Observation.ComponentHealth;
 import dev.hookline.status.Observation.Concern;
 import dev.hookline.status.Observation.Fault;
 import dev.hookline.status.Observation.LostFiles;
 import dev.hookline.status.Observation.Measurement;
+import dev.hookline.status.Observation.Progress;
 import dev.hookline.status.Observation.RefusalWarning;
 import dev.hookline.status.Observation.Warning;
 import java.io.IOException;
@@ -18,7 +19,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -83,19 +83,20 @@ final class ClickHouseProbe {
    * ClickHouse as not up.
    */
   static List<Observation> read(
-      ClickHouseClient clickHouse, ApplicationProgress application, JsonNode gatewaySettings) {
+      ClickHouseClient clickHouse, Application application, JsonNode gatewaySettings) {
     List<Observation> found = new ArrayList<>();
-    found.add(new Application(application.unavailable(), Map.of()));
+    found.add(new Progress(application.unknownProgress()));
     try {
       found.addAll(figures(clickHouse));
       RecoveryState.read(clickHouse).problem().map(Fault::new).ifPresent(found::add);
       List<Observation> losses = LossProbe.read(clickHouse);
       found.addAll(AuditProbe.read(clickHouse, /* isLossExplained= */ !losses.isEmpty()));
       found.addAll(losses);
-      ApplicationProgress.Snapshot progress = application.read(clickHouse);
-      found.add(new Application(progress, progress.figures()));
+      ApplicationProgress progress = application.progress(clickHouse);
+      found.add(new Progress(progress));
       progress
-          .warnings(ApplicationProgress.ALL_ORGANISATIONS, /* withErrors= */ true)
+          .of(ApplicationProgress.ALL_ORGANISATIONS)
+          .warningsWithErrors()
           .forEach(text -> found.add(new Warning(text)));
       found.addAll(unauthorizedSources(clickHouse, gatewaySettings));
 

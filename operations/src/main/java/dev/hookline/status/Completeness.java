@@ -9,8 +9,8 @@ import static dev.hookline.status.Component.OUTBOX;
 import static dev.hookline.status.Component.WORKER;
 
 import com.fasterxml.jackson.annotation.JsonValue;
+import dev.hookline.application.ApplicationProgress;
 import dev.hookline.clients.Numbers;
-import dev.hookline.clients.progress.ApplicationProgress;
 import dev.hookline.contract.RecordLoss;
 import dev.hookline.status.Observation.CompleteUntil;
 import dev.hookline.status.Observation.Concern;
@@ -186,9 +186,9 @@ public record Completeness(Level level, String title, String reason, @Nullable S
     if (concern.isPresent() && concern.get().level() == Level.BAD) {
       return concern.get();
     }
-    Optional<String> failure = status.application().failureReason(org);
-    if (failure.isPresent()) {
-      return bad("Some metrics are stale", failure.get());
+    ApplicationProgress.Organisation application = status.application().of(org);
+    if (application.failure().isPresent()) {
+      return bad("Some metrics are stale", application.failure().get().reason());
     }
     if (status.isUnknown(GATEWAY) || status.isUnknown(ADMIN)) {
       return unknown("The gateway");
@@ -198,7 +198,7 @@ public record Completeness(Level level, String title, String reason, @Nullable S
     }
     Health worker = status.components().getOrDefault(WORKER, Health.UP);
     return lagReason(status)
-        .or(() -> status.application().lagReason(org, worker.state() == Health.State.DOWN))
+        .or(worker.state() == Health.State.DOWN ? application::lagWithoutWorker : application::lag)
         .map(reason -> warning("Data is behind", reason))
         .or(() -> concern)
         .or(() -> status.last(UnknownDelay.class).map(delay -> warning(UNKNOWN, delay.reason())))
@@ -272,7 +272,7 @@ public record Completeness(Level level, String title, String reason, @Nullable S
     String reason =
         "The audits found no event lost or counted twice until %s, and the job is up to date."
             .formatted(until);
-    reason += status.application().summary(org).map(sentence -> " " + sentence).orElse("");
+    reason += status.application().of(org).summary().map(sentence -> " " + sentence).orElse("");
     reason +=
         status
             .last(Observation.OldestRefresh.class)

@@ -1,10 +1,9 @@
 package dev.hookline.status;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.hookline.clients.progress.ApplicationProgress;
+import dev.hookline.application.ApplicationProgress;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Map;
 
 /** A single result of a probe. A {@link Status} consists of the observations of all probes. */
 public sealed interface Observation {
@@ -89,8 +88,7 @@ public sealed interface Observation {
   record JobState(String name, String blockedTaskManager) implements Observation {}
 
   /** See {@link Status#application}. */
-  record Application(ApplicationProgress.Snapshot progress, Map<String, Double> figures)
-      implements Observation {}
+  record Progress(ApplicationProgress progress) implements Observation {}
 
   /** See {@link Status#gatewaySettings}. */
   record GatewaySettings(JsonNode json) implements Observation {}

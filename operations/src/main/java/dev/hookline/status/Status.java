@@ -2,13 +2,13 @@ package dev.hookline.status;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.hookline.application.ApplicationProgress;
 import dev.hookline.clients.Numbers;
-import dev.hookline.clients.progress.ApplicationProgress.Snapshot;
-import dev.hookline.status.Observation.Application;
 import dev.hookline.status.Observation.ComponentHealth;
 import dev.hookline.status.Observation.GatewaySettings;
 import dev.hookline.status.Observation.JobState;
 import dev.hookline.status.Observation.Measurement;
+import dev.hookline.status.Observation.Progress;
 import dev.hookline.status.Observation.RefusalWarning;
 import dev.hookline.status.Observation.ViewWarning;
 import dev.hookline.status.Observation.WorkerTasks;
@@ -73,7 +73,7 @@ public final class Status {
    */
   public Map<String, Double> figuresByLabel() {
     Map<String, Double> all = new TreeMap<>();
-    last(Application.class).map(Application::figures).ifPresent(all::putAll);
+    all.putAll(application().figures());
     figures.forEach((figure, value) -> all.put(figure.label(), value));
     return all;
   }
@@ -118,8 +118,8 @@ public final class Status {
    * Returns how far the application, such as the delivery metrics, has processed the rows that the
    * job has written.
    */
-  public Snapshot application() {
-    return last(Application.class).map(Application::progress).orElse(Snapshot.NONE);
+  public ApplicationProgress application() {
+    return last(Progress.class).map(Progress::progress).orElse(ApplicationProgress.NONE);
   }
 
   /**

@@ -1,9 +1,9 @@
 package dev.hookline.status;
 
+import dev.hookline.application.Application;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.flink.FlinkClient;
 import dev.hookline.clients.kafka.KafkaConfig;
-import dev.hookline.clients.progress.ApplicationProgress;
 import dev.hookline.config.Urls;
 import dev.hookline.status.Observation.Warning;
 import java.net.URI;
@@ -17,7 +17,7 @@ import java.util.Optional;
  */
 public final class StatusReader {
 
-  private static final ApplicationProgress APPLICATION = ApplicationProgress.load();
+  private static final Application APPLICATION = Application.load();
   private static final Duration FLINK_TIMEOUT = Duration.ofSeconds(5);
 
   private final Optional<URI> gateway;
@@ -62,10 +62,10 @@ public final class StatusReader {
   }
 
   /**
-   * Like {@link #read()}, but with the given {@link ApplicationProgress} instead of the
-   * implementation on the class path.
+   * Like {@link #read()}, but with the given {@link Application} instead of the implementation on
+   * the class path.
    */
-  public Status read(ApplicationProgress application) {
+  public Status read(Application application) {
     FlinkClient client = new FlinkClient(flink, FLINK_TIMEOUT);
     // Probe the job first and its sinks last, which gives Flink time to fetch the sinks' metrics.
     Status status = new Status(JobProbe.read(client, flink, /* withMetrics= */ kafka.isEmpty()));

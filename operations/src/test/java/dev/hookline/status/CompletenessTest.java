@@ -2,14 +2,14 @@ package dev.hookline.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hookline.application.ApplicationProgress;
 import dev.hookline.clients.flink.FlinkClient.Subtask;
-import dev.hookline.clients.progress.ApplicationProgress;
 import dev.hookline.contract.RecordLoss;
-import dev.hookline.status.Observation.Application;
 import dev.hookline.status.Observation.CompleteUntil;
 import dev.hookline.status.Observation.ComponentHealth;
 import dev.hookline.status.Observation.JobState;
 import dev.hookline.status.Observation.Measurement;
+import dev.hookline.status.Observation.Progress;
 import dev.hookline.tables.TableState;
 import dev.hookline.tables.Watermark;
 import dev.hookline.testsupport.junit.StubServer;
@@ -248,14 +248,7 @@ class CompletenessTest {
 
   @Test
   void theLagOfAnApplicationIsAWarningForItsOrganisation() {
-    ApplicationProgress.Snapshot progress =
-        new ApplicationProgress.Snapshot() {
-          @Override
-          public Optional<String> lagReason(String org, boolean isWorkerDown) {
-            return Optional.of("Start it.").filter(text -> isWorkerDown && !org.equals("quiet"));
-          }
-        };
-    add(new Application(progress, Map.of()));
+    addApplication(Optional.of("Start it."), Optional.empty());
     assertThat(Completeness.of(status).level()).isEqualTo(Completeness.Level.GOOD);
 
     add(new ComponentHealth(Component.WORKER, Health.down("killed")));
@@ -269,14 +262,7 @@ class CompletenessTest {
 
   @Test
   void aFailureOfAnApplicationConcernsOnlyItsOrganisation() {
-    ApplicationProgress.Snapshot progress =
-        new ApplicationProgress.Snapshot() {
-          @Override
-          public Optional<String> failureReason(String org) {
-            return Optional.of("A bug.").filter(text -> !org.equals("quiet"));
-          }
-        };
-    add(new Application(progress, Map.of()));
+    addApplication(Optional.empty(), Optional.of(new ApplicationProgress.Failure("it", "A bug.")));
 
     assertThat(status.isHealthy()).isFalse();
     assertThat(Completeness.of(status).title()).isEqualTo("Some metrics are stale");
@@ -316,5 +302,28 @@ class CompletenessTest {
     assertThat(Completeness.of(status).title()).isEqualTo("Events are stuck in the outbox");
     assertThat(status.isHealthy()).isFalse();
     assertThat(status.problems()).anyMatch(text -> text.contains("1 accepted event too large"));
+  }
+
+  /** Adds an application that has these problems in each organisation but "quiet". */
+  private void addApplication(
+      Optional<String> lagWithoutWorker, Optional<ApplicationProgress.Failure> failure) {
+    var troubled =
+        new ApplicationProgress.Organisation(
+            Instant.EPOCH,
+            "",
+            Optional.empty(),
+            Optional.empty(),
+            lagWithoutWorker,
+            failure,
+            List.of(),
+            List.of());
+    add(
+        new Progress(
+            new ApplicationProgress(
+                Instant.EPOCH,
+                org -> org.equals("quiet") ? ApplicationProgress.NONE.of(org) : troubled,
+                Map.of(),
+                Map.of(),
+                Map.of())));
   }
 }

@@ -1,6 +1,6 @@
 package dev.hookline.worker;
 
-import dev.hookline.audit.AuditCheck;
+import dev.hookline.application.AuditCheck;
 import dev.hookline.audit.AuditReport;
 import dev.hookline.audit.ContinuousAudit;
 import dev.hookline.clients.Connections;
@@ -8,6 +8,7 @@ import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.flink.FlinkClient;
 import dev.hookline.outbox.OutboxEvents;
 import dev.hookline.tables.TableProgress;
+import dev.hookline.task.PeriodicTask;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;

@@ -2,6 +2,7 @@ package dev.hookline.worker;
 
 import dev.hookline.maintenance.backup.Backup;
 import dev.hookline.maintenance.backup.BackupService;
+import dev.hookline.task.PeriodicTask;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;

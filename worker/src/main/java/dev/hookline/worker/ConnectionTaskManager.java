@@ -1,10 +1,14 @@
 package dev.hookline.worker;
 
+import dev.hookline.application.ApplicationTasks;
 import dev.hookline.config.ConnectionStore;
 import dev.hookline.config.SettingException;
 import dev.hookline.config.Settings;
 import dev.hookline.reconciler.AcceptedEventsWait;
 import dev.hookline.reconciler.api.ApiConfig;
+import dev.hookline.reconciler.api.ApiConnection;
+import dev.hookline.task.PeriodicTask;
+import dev.hookline.task.ScheduledTask;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -19,8 +23,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Runs the tasks of each connection: its reconcile, and those of the {@link WorkerPlugin}. They
- * start, restart and stop as the connection appears, changes and disappears.
+ * Runs the tasks of each connection: its reconcile, and those of the application. They start,
+ * restart and stop as the connection appears, changes and disappears.
  */
 final class ConnectionTaskManager implements PeriodicTask {
 
@@ -28,7 +32,7 @@ final class ConnectionTaskManager implements PeriodicTask {
 
   private final WorkerConfig config;
   private final Map<String, String> environment;
-  private final WorkerPlugin plugin;
+  private final ApplicationTasks application;
   private final AcceptedEventsWait job;
   private final Map<ApiConnection, List<TaskRunner>> running = new ConcurrentHashMap<>();
 
@@ -40,11 +44,11 @@ final class ConnectionTaskManager implements PeriodicTask {
   ConnectionTaskManager(
       WorkerConfig config,
       Map<String, String> environment,
-      WorkerPlugin plugin,
+      ApplicationTasks application,
       AcceptedEventsWait job) {
     this.config = config;
     this.environment = environment;
-    this.plugin = plugin;
+    this.application = application;
     this.job = job;
   }
 
@@ -71,7 +75,7 @@ final class ConnectionTaskManager implements PeriodicTask {
   }
 
   private List<TaskRunner> start(ApiConnection connection) {
-    List<ScheduledTask> tasks = new ArrayList<>(plugin.tasksOf(connection, config, job));
+    List<ScheduledTask> tasks = new ArrayList<>(application.ofConnection().apply(connection));
     if (connection.hasWebhook() && !(connection.api() instanceof ApiConfig.Gitea)) {
       Supplier<PeriodicTask> factory =
           () -> new ReconcileTask(config, connection, repositoriesOf(connection), job);

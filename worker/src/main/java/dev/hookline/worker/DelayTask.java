@@ -7,6 +7,7 @@ import dev.hookline.clients.kafka.WebhookLog;
 import dev.hookline.clients.progress.EndMarkers;
 import dev.hookline.status.DelayProbe;
 import dev.hookline.status.PartitionProbe;
+import dev.hookline.task.PeriodicTask;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

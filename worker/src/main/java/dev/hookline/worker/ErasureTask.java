@@ -1,6 +1,7 @@
 package dev.hookline.worker;
 
 import dev.hookline.maintenance.erasure.ErasureService;
+import dev.hookline.task.PeriodicTask;
 import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -1,5 +1,6 @@
 package dev.hookline.worker;
 
+import dev.hookline.task.PeriodicTask;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;

@@ -3,6 +3,7 @@ package dev.hookline.worker;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.kafka.KafkaConfig;
 import dev.hookline.clients.kafka.WebhookLog;
+import dev.hookline.task.PeriodicTask;
 import java.time.Duration;
 import org.apache.kafka.common.KafkaException;
 

@@ -6,6 +6,7 @@ import dev.hookline.clients.clickhouse.Literals;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.maintenance.erasure.ErasureService;
 import dev.hookline.tables.TableErasure;
+import dev.hookline.task.PeriodicTask;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

@@ -8,8 +8,10 @@ import dev.hookline.reconciler.GitHubReconciler;
 import dev.hookline.reconciler.GitLabReconciler;
 import dev.hookline.reconciler.ReconcileResult;
 import dev.hookline.reconciler.api.ApiConfig;
+import dev.hookline.reconciler.api.ApiConnection;
 import dev.hookline.reconciler.api.GitHubApi;
 import dev.hookline.reconciler.api.GitLabApi;
+import dev.hookline.task.PeriodicTask;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,7 +38,9 @@ final class ReconcileTask implements PeriodicTask {
     ClickHouseClient writer = config.requireWriter();
     if (connection.api() instanceof ApiConfig.GitLab gitlab) {
       GitLabApi api = new GitLabApi(gitlab, org, Sleeper.SYSTEM, LOG::info);
-      GatewaySender gateway = config.gatewaySender(connection.secret(), LOG);
+      GatewaySender gateway =
+          new GatewaySender(
+              config.imports().gateway(), connection.secret(), Sleeper.SYSTEM, LOG::info);
       run = () -> new GitLabReconciler(api, org, writer, gateway::offer).run(List.of(), job);
     } else {
       ApiConfig.GitHub github = (ApiConfig.GitHub) connection.api();

@@ -3,6 +3,7 @@ package dev.hookline.worker;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.outbox.OutboxException;
 import dev.hookline.reconciler.api.ApiException;
+import dev.hookline.task.PeriodicTask;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;

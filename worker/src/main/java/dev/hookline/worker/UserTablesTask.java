@@ -3,6 +3,7 @@ package dev.hookline.worker;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.tables.TableProgress;
 import dev.hookline.tables.TableUpdater;
+import dev.hookline.task.PeriodicTask;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ExecutorService;

@@ -1,5 +1,7 @@
 package dev.hookline.worker;
 
+import dev.hookline.application.Application;
+import dev.hookline.application.ApplicationTasks;
 import dev.hookline.clients.flink.FlinkClient;
 import dev.hookline.maintenance.erasure.ErasureService;
 import dev.hookline.outbox.DestinationQueue;
@@ -10,6 +12,8 @@ import dev.hookline.outbox.OutboxEvents;
 import dev.hookline.reconciler.AcceptedEventsWait;
 import dev.hookline.server.HttpServers;
 import dev.hookline.tables.TableProgress;
+import dev.hookline.task.PeriodicTask;
+import dev.hookline.task.ScheduledTask;
 import dev.hookline.worker.rule.RuleRunner;
 import dev.hookline.worker.send.HttpDestination;
 import dev.hookline.worker.send.KafkaDestination;
@@ -27,7 +31,7 @@ import java.util.stream.Stream;
 
 /**
  * Runs the background tasks. A task that needs PostgreSQL or a password is off unless that is
- * configured. A second worker does no harm, but takes no work off the first. A {@link WorkerPlugin}
+ * configured. A second worker does no harm, but takes no work off the first. An {@link Application}
  * adds further tasks.
  *
  * <ul>
@@ -63,14 +67,14 @@ public final class Worker implements AutoCloseable {
         database.map(
             outbox ->
                 new OutboxReport(new OutboxAdmin(outbox), config.activeDestinations().keySet()));
-    WorkerPlugin plugin = WorkerPlugin.load();
-    AuditTask audit = new AuditTask(config, plugin.auditCheck(), this::tableProgress);
-    List<ScheduledTask> writingTasks = writingTasks(config, plugin, audit);
-    Optional<BackupTask> backup = BackupTask.of(config);
     AcceptedEventsWait job =
         AcceptedEventsWait.of(
             config.outbox(), config.kafka(), new FlinkClient(config.flink()), step -> {});
-    connections = new ConnectionTaskManager(config, environment, plugin, job);
+    ApplicationTasks application = Application.load().tasks(config.taskContext(job));
+    AuditTask audit = new AuditTask(config, application.auditCheck(), this::tableProgress);
+    List<ScheduledTask> writingTasks = writingTasks(config, application, audit);
+    Optional<BackupTask> backup = BackupTask.of(config);
+    connections = new ConnectionTaskManager(config, environment, application, job);
     LagTask lag = new LagTask(config.kafka());
     DelayTask delay =
         new DelayTask(
@@ -80,7 +84,7 @@ public final class Worker implements AutoCloseable {
     // The server starts first, so that no task is running if the port is taken.
     server =
         new WorkerRoutes(
-                this::tasks, this::tableProgress, plugin, report, backup, audit, lag, delay)
+                this::tasks, this::tableProgress, application, report, backup, audit, lag, delay)
             .createServer(config);
     HttpServers.start(server, "listen");
     if (config.clickhouse().writerPassword().isPresent()) {
@@ -102,8 +106,8 @@ public final class Worker implements AutoCloseable {
   }
 
   private List<ScheduledTask> writingTasks(
-      WorkerConfig config, WorkerPlugin plugin, AuditTask audit) {
-    List<ScheduledTask> tasks = new ArrayList<>(plugin.tasks(config));
+      WorkerConfig config, ApplicationTasks application, AuditTask audit) {
+    List<ScheduledTask> tasks = new ArrayList<>(application.writing());
     tasks.add(new ScheduledTask("tables", () -> newTablesTask(config), UserTablesTask.INTERVAL));
     tasks.add(new ScheduledTask("audit", () -> audit, AuditTask.POLL_INTERVAL));
     tasks.add(

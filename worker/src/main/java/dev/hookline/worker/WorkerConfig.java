@@ -2,13 +2,12 @@ package dev.hookline.worker;
 
 import dev.hookline.alerts.AlertConfig;
 import dev.hookline.alerts.DestinationConfig;
+import dev.hookline.application.TaskContext;
 import dev.hookline.clients.HooklineException;
-import dev.hookline.clients.Sleeper;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.ClickHouseConfig;
 import dev.hookline.clients.kafka.KafkaConfig;
 import dev.hookline.config.HostCheck;
-import dev.hookline.config.Secret;
 import dev.hookline.config.Setting;
 import dev.hookline.config.SettingException;
 import dev.hookline.config.Settings;
@@ -18,7 +17,7 @@ import dev.hookline.maintenance.backup.BackupConfig;
 import dev.hookline.maintenance.erasure.ErasureConfig;
 import dev.hookline.outbox.Message;
 import dev.hookline.outbox.OutboxConfig;
-import dev.hookline.reconciler.GatewaySender;
+import dev.hookline.reconciler.AcceptedEventsWait;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Path;
@@ -27,7 +26,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.slf4j.Logger;
 
 /**
  * The worker's settings, described in docs/reference/configuration.md.
@@ -109,7 +107,7 @@ public record WorkerConfig(
 
   /**
    * How the tasks of a connection send the events that they read from its API. The reconciler needs
-   * only the gateway, and the other settings are for the tasks of a {@link WorkerPlugin}.
+   * only the gateway, and the other settings are for the tasks of an application.
    *
    * @param gateway where the events are sent
    * @param interval between the starts of two imports of a connection without webhooks
@@ -139,9 +137,15 @@ public record WorkerConfig(
                     "clickhouse.writerPassword is not set, and this task writes; set it in the worker's settings"));
   }
 
-  /** Returns a sender to the gateway. It logs each retry. */
-  public GatewaySender gatewaySender(Secret webhookSecret, Logger log) {
-    return new GatewaySender(imports.gateway(), webhookSecret, Sleeper.SYSTEM, log::info);
+  /** Returns the settings that an application's tasks need. */
+  public TaskContext taskContext(AcceptedEventsWait job) {
+    return new TaskContext(
+        clickhouse.writerPassword().isPresent(),
+        this::requireWriter,
+        imports.gateway(),
+        imports.interval(),
+        imports.journals().or(this::connections),
+        job);
   }
 
   /**

@@ -1,5 +1,6 @@
 package dev.hookline.worker;
 
+import dev.hookline.application.ApplicationTasks;
 import dev.hookline.config.HostCheck;
 import dev.hookline.outbox.OutboxException;
 import dev.hookline.server.HttpServers;
@@ -24,7 +25,7 @@ final class WorkerRoutes {
 
   private final Supplier<List<TaskStatus>> tasks;
   private final Supplier<List<TableProgress>> tables;
-  private final WorkerPlugin plugin;
+  private final ApplicationTasks application;
   private final Optional<OutboxReport> outbox;
   private final Optional<BackupTask> backup;
   private final AuditTask audit;
@@ -34,7 +35,7 @@ final class WorkerRoutes {
   WorkerRoutes(
       Supplier<List<TaskStatus>> tasks,
       Supplier<List<TableProgress>> tables,
-      WorkerPlugin plugin,
+      ApplicationTasks application,
       Optional<OutboxReport> outbox,
       Optional<BackupTask> backup,
       AuditTask audit,
@@ -42,7 +43,7 @@ final class WorkerRoutes {
       DelayTask delay) {
     this.tasks = tasks;
     this.tables = tables;
-    this.plugin = plugin;
+    this.application = application;
     this.outbox = outbox;
     this.backup = backup;
     this.audit = audit;
@@ -91,7 +92,7 @@ final class WorkerRoutes {
           .tags("task", task.name(), "state", task.state())
           .register(registry);
     }
-    Map<String, Number> gauges = new HashMap<>(plugin.gauges());
+    Map<String, Number> gauges = new HashMap<>(application.gauges().get());
     audit.lag().ifPresent(records -> gauges.put("audit.lag.records", records));
     backup.ifPresent(
         task -> {

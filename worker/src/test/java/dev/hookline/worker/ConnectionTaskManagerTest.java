@@ -2,6 +2,7 @@ package dev.hookline.worker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hookline.application.ApplicationTasks;
 import dev.hookline.testsupport.docs.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -59,7 +60,7 @@ class ConnectionTaskManagerTest {
     environment.put("HOOKLINE_ANALYST_PASSWORD", "unused");
     environment.put("HOOKLINE_CONNECTIONS", directory.resolve("connections").toString());
     WorkerConfig config = WorkerConfig.load(SETTINGS, environment);
-    return new ConnectionTaskManager(config, environment, WorkerPlugin.NONE, () -> {});
+    return new ConnectionTaskManager(config, environment, ApplicationTasks.NONE, () -> {});
   }
 
   private static List<String> names(ConnectionTaskManager tasks) {

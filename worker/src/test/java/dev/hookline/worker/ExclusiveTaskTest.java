@@ -2,6 +2,7 @@ package dev.hookline.worker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hookline.task.PeriodicTask;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.Lock;

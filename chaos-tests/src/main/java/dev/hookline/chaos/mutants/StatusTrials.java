@@ -1,11 +1,11 @@
 package dev.hookline.chaos.mutants;
 
+import dev.hookline.application.Application;
 import dev.hookline.chaos.checker.LiveObservations;
 import dev.hookline.chaos.checker.StatusSample;
 import dev.hookline.chaos.checker.Violation;
 import dev.hookline.chaos.tables.StatusSampler;
 import dev.hookline.clients.clickhouse.Sql;
-import dev.hookline.clients.progress.ApplicationProgress;
 import dev.hookline.config.Urls;
 import dev.hookline.schema.Migrator;
 import dev.hookline.schema.Schema;
@@ -148,6 +148,6 @@ final class StatusTrials {
             Urls.of(stub.base()),
             database.client(),
             Optional.empty())
-        .read(new ApplicationProgress() {});
+        .read(Application.NONE);
   }
 }

@@ -3,8 +3,8 @@ package dev.hookline.chaos.nemesis;
 import java.util.Collections;
 import java.util.Set;
 
-/** A kind of fault, such as killing Kafka. It is either built in or added by a plugin. */
-public sealed interface FaultKind permits PipelineFault, HostFault, PluginFault {
+/** A kind of fault, such as killing Kafka. */
+public sealed interface FaultKind permits PipelineFault, HostFault {
 
   /** The stack configuration that a kind of fault needs. */
   enum Requirement {

@@ -23,9 +23,6 @@ final class InjectorFactory {
   }
 
   FaultInjector create(Fault fault) {
-    if (fault.kind() instanceof PluginFault added) {
-      return added.injector().apply(stack);
-    }
     if (fault.kind() instanceof HostFault kind) {
       return new HostInjectorFactory(stack, losses).create(kind, fault);
     }
@@ -69,6 +66,7 @@ final class InjectorFactory {
       case RESCALE -> new JobInjectors.Rescale(stack, fault.choose(2) == 0 ? 4 : 1);
       case SAVEPOINT -> new JobInjectors.Savepoint(stack);
       case JOB_DOWN -> new JobInjectors.Down(stack);
+      case KILL_IN_FACTS -> new KillInFactsInjector(stack);
       case ZOMBIE_TASKMANAGER ->
           new ZombieInjector(stack, new PauseInjector(selector(component, gateway)));
       case KILL_LEADER -> new KillLeaderInjector(stack);

@@ -50,6 +50,7 @@ public enum PipelineFault implements FaultKind {
   RESCALE(Requirement.ANY, JOB, CLICKHOUSE, KAFKA),
   SAVEPOINT(Requirement.ANY, JOB, CLICKHOUSE, KAFKA),
   JOB_DOWN(Requirement.ANY, JOB),
+  KILL_IN_FACTS(Requirement.ANY, Resource.WORKER, JOB, CLICKHOUSE, KAFKA),
   ZOMBIE_TASKMANAGER(Requirement.ANY, JOB, CLICKHOUSE, KAFKA),
   KILL_LEADER(Requirement.THREE_BROKERS, KAFKA),
   RESTORE_CLICKHOUSE(Requirement.ONE_BROKER, Resource.values()),

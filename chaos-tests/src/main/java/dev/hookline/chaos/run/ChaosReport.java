@@ -13,6 +13,7 @@ import dev.hookline.chaos.mutants.Trial;
 import dev.hookline.chaos.nemesis.FaultResult;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;
+import dev.hookline.schema.ApplicationSchema;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -74,7 +75,7 @@ public final class ChaosReport {
    * Defines how the report shows the number of a checker's violations: under {@code field} in the
    * JSON, and under {@code label} in the text.
    */
-  public record Counter(String checker, String field, String label) {}
+  private record Counter(String checker, String field, String label) {}
 
   private static final class FaultCounts {
     private int injected;
@@ -104,7 +105,9 @@ public final class ChaosReport {
     this.seed = firstSeed;
     this.commit = GitVersion.of(checkout);
     COUNTERS.forEach(counter -> violations.put(counter, 0L));
-    ChaosPlugin.ALL.forEach(plugin -> violations.put(plugin.counter(), 0L));
+    if (ApplicationSchema.INSTALLED.isPresent()) {
+      violations.put(new Counter(FactsAgree.NAME, "fact_difference", "facts"), 0L);
+    }
   }
 
   /**

@@ -4,11 +4,12 @@ import dev.hookline.chaos.nemesis.FaultKind;
 import dev.hookline.chaos.nemesis.FaultKind.Requirement;
 import dev.hookline.chaos.nemesis.HostFault;
 import dev.hookline.chaos.nemesis.PipelineFault;
+import dev.hookline.schema.ApplicationSchema;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The kinds of fault of the pipeline and of all plugins. */
+/** The kinds of fault that this build can run. */
 public final class FaultKinds {
 
   /**
@@ -44,8 +45,8 @@ public final class FaultKinds {
 
   private static List<FaultKind> load() {
     List<FaultKind> kinds = new ArrayList<>(List.of(PipelineFault.values()));
-    for (ChaosPlugin plugin : ChaosPlugin.ALL) {
-      kinds.addAll(kinds.indexOf(PipelineFault.ZOMBIE_TASKMANAGER), plugin.faults());
+    if (ApplicationSchema.INSTALLED.isEmpty()) {
+      kinds.remove(PipelineFault.KILL_IN_FACTS);
     }
     return List.copyOf(kinds);
   }

@@ -272,9 +272,7 @@ final class ScheduleRun {
           .forEach(text -> violations.add(new Violation("RecoveryAudited", "audit", text)));
     }
     violations.addAll(Checkers.check(observed));
-    for (ChaosPlugin plugin : ChaosPlugin.ALL) {
-      violations.addAll(plugin.check(stack.sql(), DRAIN_TIMEOUT, progress));
-    }
+    violations.addAll(FactsAgree.check(stack.sql(), DRAIN_TIMEOUT, progress));
     violations.addAll(
         TypedRowsAgree.check(stack.connections().clickHouse(), observed, DRAIN_TIMEOUT));
     if (!losses.isEmpty()) {

@@ -195,7 +195,7 @@ public record StatusReport(
     result.put("lag_records", lag == null ? null : Long.valueOf(lag.longValue()));
     result.put("lag_seconds", status.figures().get(Figure.LAG_SECONDS));
     result.put("last_checkpoint_age_seconds", status.figures().get(Figure.CHECKPOINT_AGE_SECONDS));
-    status.application().addFields(result);
+    result.setAll(status.application().statusFields());
     result.set("last_delivery", json.valueToTree(organisations.lastDelivery()));
     organisations.hooks().stream()
         .map(HookCompleteness::json)

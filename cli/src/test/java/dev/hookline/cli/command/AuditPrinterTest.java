@@ -2,7 +2,7 @@ package dev.hookline.cli.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hookline.audit.AuditCheck;
+import dev.hookline.application.AuditCheck;
 import dev.hookline.audit.AuditReport;
 import dev.hookline.audit.EventFindings;
 import dev.hookline.clients.kafka.OffsetRanges;

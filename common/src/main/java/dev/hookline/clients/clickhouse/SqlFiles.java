@@ -16,11 +16,30 @@ import java.util.stream.Stream;
 /**
  * A directory of SQL files in a module's resources.
  *
- * @param owner any class of the module; it selects the jar, because several jars may have a
- *     directory of this name
+ * @param classPathEntry the module's jar or directory, because several may have a directory of this
+ *     name
  * @param directory relative to the root of the resources, such as {@code panels}
  */
-public record SqlFiles(Class<?> owner, String directory) {
+public record SqlFiles(URL classPathEntry, String directory) {
+
+  /** Selects the module by any of its classes. */
+  public SqlFiles(Class<?> owner, String directory) {
+    this(owner.getProtectionDomain().getCodeSource().getLocation(), directory);
+  }
+
+  /** Selects the module that has a file at the root of its resources, such as {@code /a.yaml}. */
+  public static SqlFiles beside(String resource, String directory) {
+    try {
+      URL file = SqlFiles.class.getResource(resource);
+      URL classPathEntry =
+          file.openConnection() instanceof JarURLConnection jar
+              ? jar.getJarFileURL()
+              : URI.create(file.toString()).resolve(".").toURL();
+      return new SqlFiles(classPathEntry, directory);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
 
   /**
    * Lists the SQL files in the directory and its subdirectories.
@@ -29,10 +48,6 @@ public record SqlFiles(Class<?> owner, String directory) {
    * @throws IllegalStateException if there are none
    */
   public List<String> list() {
-    return list(owner.getProtectionDomain().getCodeSource().getLocation(), directory);
-  }
-
-  static List<String> list(URL classPathEntry, String directory) {
     String prefix = directory + "/";
     try (Stream<String> paths = paths(classPathEntry)) {
       List<String> files =
@@ -69,7 +84,7 @@ public record SqlFiles(Class<?> owner, String directory) {
    */
   public String read(String file) {
     String path = directory + "/" + file;
-    try (InputStream in = owner.getResourceAsStream("/" + path)) {
+    try (InputStream in = SqlFiles.class.getResourceAsStream("/" + path)) {
       if (in == null) {
         throw new IllegalStateException("the resource " + path + " is missing in this build");
       }

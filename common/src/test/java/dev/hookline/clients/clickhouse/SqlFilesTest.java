@@ -42,8 +42,8 @@ class SqlFilesTest {
   }
 
   private static void assertListing(URL classPathEntry) {
-    assertThat(SqlFiles.list(classPathEntry, "panels")).containsExactly("ci/a.sql", "z.sql");
-    assertThatThrownBy(() -> SqlFiles.list(classPathEntry, "migrations"))
+    assertThat(new SqlFiles(classPathEntry, "panels").list()).containsExactly("ci/a.sql", "z.sql");
+    assertThatThrownBy(() -> new SqlFiles(classPathEntry, "migrations").list())
         .hasMessageEndingWith("has no SQL files in migrations/");
   }
 }

@@ -2,7 +2,7 @@ package dev.hookline.metrics.worker;
 
 import dev.hookline.clients.Sleeper;
 import dev.hookline.factstore.FactStore;
-import dev.hookline.worker.PeriodicTask;
+import dev.hookline.task.PeriodicTask;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 

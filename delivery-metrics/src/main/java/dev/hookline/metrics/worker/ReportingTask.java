@@ -1,6 +1,6 @@
 package dev.hookline.metrics.worker;
 
-import dev.hookline.worker.PeriodicTask;
+import dev.hookline.task.PeriodicTask;
 import java.util.List;
 import java.util.function.Supplier;
 

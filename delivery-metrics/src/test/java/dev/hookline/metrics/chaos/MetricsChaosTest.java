@@ -9,7 +9,8 @@ import dev.hookline.testsupport.docs.Checkout;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests how the plugin is registered. {@link MetricsFaultsIT} injects the fault and runs the check.
+ * Tests what the application adds to the chaos suite. {@link MetricsFaultsIT} injects the fault and
+ * runs the check.
  */
 class MetricsChaosTest {
 

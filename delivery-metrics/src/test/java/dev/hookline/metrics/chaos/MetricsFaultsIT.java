@@ -17,7 +17,7 @@ class MetricsFaultsIT {
   void theFactsEqualAFreshComputationAfterKills() throws Exception {
     List<FaultKind> kinds =
         List.of(
-            new MetricsChaos().faults().get(0),
+            PipelineFault.KILL_IN_FACTS,
             PipelineFault.KILL_CLICKHOUSE,
             PipelineFault.KILL_TASKMANAGER);
     ShortSchedules.assertPasses(ShortSchedules.overlapping(2, kinds));

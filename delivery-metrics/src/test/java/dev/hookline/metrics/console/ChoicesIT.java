@@ -3,9 +3,9 @@ package dev.hookline.metrics.console;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
-import dev.hookline.console.ApiRequest;
 import dev.hookline.console.PipelineApi.OrganisationChoices;
-import dev.hookline.metrics.console.MetricsConsolePlugin.Choices;
+import dev.hookline.metrics.console.MetricsPages.Choices;
+import dev.hookline.panels.ApiRequest;
 import dev.hookline.panels.ConfiguredSourceReader;
 import dev.hookline.panels.PeopleVisibility;
 import dev.hookline.schema.MigratedDatabase;
@@ -35,7 +35,7 @@ class ChoicesIT {
       ConfiguredSourceReader sources = new ConfiguredSourceReader(gateway.base());
       Function<Map<String, String>, Choices> api =
           parameters ->
-              MetricsConsolePlugin.choices(
+              MetricsPages.choices(
                   new ApiRequest(analyst, sources, PeopleVisibility.HIDDEN, parameters));
       OrganisationChoices choices = api.apply(Map.of()).organisations();
 

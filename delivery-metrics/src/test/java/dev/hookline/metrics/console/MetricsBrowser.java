@@ -1,7 +1,6 @@
 package dev.hookline.metrics.console;
 
 import dev.hookline.console.ConsoleBrowser;
-import dev.hookline.console.ConsolePlugin;
 import dev.hookline.panels.PeopleVisibility;
 import dev.hookline.reports.panel.HtmlReport;
 import dev.hookline.reports.panel.NameLookup;
@@ -19,7 +18,7 @@ final class MetricsBrowser extends ConsoleBrowser {
   private final Path directory;
 
   MetricsBrowser(MigratedDatabase database, Path directory) throws IOException {
-    super(database, directory, ConsolePlugin.all());
+    super(database, directory);
     this.directory = directory;
   }
 

@@ -3,7 +3,6 @@ package dev.hookline.metrics.console;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hookline.console.ConsolePlugin;
 import dev.hookline.console.SignOnChecks;
 import dev.hookline.reports.panel.Panels;
 import dev.hookline.reports.testing.SimulatedDatabase;
@@ -84,11 +83,6 @@ class MetricsSignOnIT extends SignOnChecks {
   }
 
   @Override
-  protected List<ConsolePlugin> plugins() {
-    return ConsolePlugin.all();
-  }
-
-  @Override
   protected List<String> furtherRoutesWithPeople() {
     return List.of("/api/change", "/api/events");
   }
@@ -112,7 +106,7 @@ class MetricsSignOnIT extends SignOnChecks {
    */
   private static String idFor(String path) {
     String kind = path.replace("/api/", "");
-    if (!MetricsConsolePlugin.TRACE_PAGES.containsKey(kind)) {
+    if (!MetricsPages.TRACE_PAGES.containsKey(kind)) {
       return "";
     }
     if (kind.equals("event")) {

@@ -7,7 +7,6 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.config.Settings;
 import dev.hookline.console.ConsoleConfig;
-import dev.hookline.console.ConsolePlugin;
 import dev.hookline.console.ConsoleServer;
 import dev.hookline.reports.testing.SimulatedDatabase;
 import dev.hookline.reports.testing.TraceHistory;
@@ -85,7 +84,7 @@ class ReadApiIT {
             "visible",
             "clickhouse",
             clickhouse);
-    console = new ConsoleServer(Settings.of(ConsoleConfig.class, settings), ConsolePlugin.all());
+    console = new ConsoleServer(Settings.of(ConsoleConfig.class, settings));
     port = console.start();
     openApi = get("openapi.json");
   }

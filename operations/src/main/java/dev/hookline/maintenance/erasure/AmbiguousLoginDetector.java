@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
-import dev.hookline.schema.SchemaPlugin;
+import dev.hookline.schema.ApplicationSchema;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -79,7 +79,7 @@ final class AmbiguousLoginDetector {
       throw new UncheckedIOException(e);
     }
     readWords(VOCABULARY);
-    SchemaPlugin.all().forEach(plugin -> readWords(plugin.vocabularyQuery()));
+    ApplicationSchema.INSTALLED.ifPresent(schema -> readWords(schema.vocabularyQuery()));
   }
 
   private void readWords(String query) {

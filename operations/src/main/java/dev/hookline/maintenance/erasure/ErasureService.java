@@ -11,9 +11,9 @@ import dev.hookline.maintenance.table.MergeTreeTable;
 import dev.hookline.maintenance.table.StagingTables;
 import dev.hookline.outbox.OutboxConfig;
 import dev.hookline.outbox.OutboxDatabase;
+import dev.hookline.schema.ApplicationSchema;
 import dev.hookline.schema.PersonHours;
 import dev.hookline.schema.Schema;
-import dev.hookline.schema.SchemaPlugin;
 import dev.hookline.tables.TableErasure;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -57,8 +57,6 @@ public final class ErasureService implements AutoCloseable {
   private static final String OUTBOX = "outbox";
   private static final Set<String> TABLES_WITHOUT_NAMES = Set.of("erasures", "erasure_sweeps");
 
-  private static final List<SchemaPlugin> PLUGINS = SchemaPlugin.all();
-
   /**
    * The order in which tables are swept. The events come first, because a rebuild could otherwise
    * copy a name from their payloads into a table that was already swept. Computed tables come last.
@@ -66,7 +64,9 @@ public final class ErasureService implements AutoCloseable {
   private static final Comparator<MergeTreeTable> SWEEP_ORDER =
       Comparator.comparing((MergeTreeTable table) -> !table.name().equals(DatabaseSweep.EVENTS))
           .thenComparing(
-              table -> PLUGINS.stream().anyMatch(plugin -> plugin.isComputed(table.name())));
+              table ->
+                  ApplicationSchema.INSTALLED.stream()
+                      .anyMatch(schema -> table.name().startsWith(schema.computedPrefix())));
 
   /**
    * The SQL condition for events whose {@code person_id} was erased. Only Jira Data Center uses
@@ -252,7 +252,7 @@ public final class ErasureService implements AutoCloseable {
     }
     Scrubber scrubber = new Scrubber(store.key(erasures), erasures);
     List<MergeTreeTable> tables = sweptTables(allRows);
-    if (allRows && PLUGINS.isEmpty()) {
+    if (allRows && ApplicationSchema.INSTALLED.isEmpty()) {
       warnOfUnknownTables(tables);
     }
     DatabaseSweep sweep = new DatabaseSweep(writer, scrubber, hash(erasures), userTables, progress);

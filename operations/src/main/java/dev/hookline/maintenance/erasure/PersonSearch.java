@@ -3,7 +3,7 @@ package dev.hookline.maintenance.erasure;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
-import dev.hookline.schema.SchemaPlugin;
+import dev.hookline.schema.ApplicationSchema;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 
 /**
  * Finds all logins, names and e-mail addresses of a person, starting from those that the user
- * gives. It searches the accounts, the payloads and the plugins' tables.
+ * gives. It searches the accounts, the payloads and the application's tables.
  */
 public final class PersonSearch {
 
@@ -69,7 +69,7 @@ public final class PersonSearch {
 
   private record AccountRow(String source, String id, List<String> logins, String organisations) {}
 
-  /** A row of {@link SchemaPlugin#peopleQuery}. */
+  /** A row of {@link ApplicationSchema#peopleQuery}. */
   private record ListedPerson(String name, List<String> accounts, String origin) {}
 
   private record KnownAccount(String id, List<String> logins, String organisations) {}
@@ -155,9 +155,8 @@ public final class PersonSearch {
 
   private void findOtherStrings() {
     List<ListedPerson> people = new ArrayList<>();
-    for (SchemaPlugin plugin : SchemaPlugin.all()) {
-      people.addAll(clickHouse.list(Sql.of(plugin.peopleQuery()), ListedPerson.class));
-    }
+    ApplicationSchema.INSTALLED.ifPresent(
+        schema -> people.addAll(clickHouse.list(Sql.of(schema.peopleQuery()), ListedPerson.class)));
     for (int round = 0; round < MAX_ROUNDS && !searched.containsAll(identifying); round++) {
       accounts.forEach(this::followAccount);
       people.forEach(this::followListedPerson);
@@ -222,8 +221,8 @@ public final class PersonSearch {
   }
 
   /**
-   * Adds the strings from an entry such as {@code Ada Lovelace: [github:ada, jira:5b10ac]} in a
-   * plugin's list of people, if the entry describes the person.
+   * Adds the strings from an entry such as {@code Ada Lovelace: [github:ada, jira:5b10ac]} in an
+   * application's list of people, if the entry describes the person.
    */
   private void followListedPerson(ListedPerson person) {
     List<String> ids = person.accounts().stream().map(Term::lower).toList();

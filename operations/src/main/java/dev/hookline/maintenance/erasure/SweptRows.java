@@ -3,7 +3,7 @@ package dev.hookline.maintenance.erasure;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.maintenance.table.MergeTreeTable;
 import dev.hookline.maintenance.table.MergeTreeTable.Column;
-import dev.hookline.schema.SchemaPlugin;
+import dev.hookline.schema.ApplicationSchema;
 import dev.hookline.schema.objects.ErasureLabel;
 import java.util.List;
 import java.util.Set;
@@ -43,8 +43,6 @@ record SweptRows(MergeTreeTable table, String partition, long firstBlock, Sql fi
           "topic",
           "topic_id");
 
-  private static final List<SchemaPlugin> PLUGINS = SchemaPlugin.all();
-
   SweptRows(MergeTreeTable table, String partition, long firstBlock) {
     this(table, partition, firstBlock, Sql.of("true"));
   }
@@ -59,8 +57,8 @@ record SweptRows(MergeTreeTable table, String partition, long firstBlock, Sql fi
         .filter(column -> !IDENTITY_COLUMNS.contains(column.name()))
         .filter(
             column ->
-                PLUGINS.stream()
-                    .noneMatch(plugin -> plugin.identityColumns().contains(column.name())))
+                ApplicationSchema.INSTALLED.stream()
+                    .noneMatch(schema -> schema.identityColumns().contains(column.name())))
         .toList();
   }
 

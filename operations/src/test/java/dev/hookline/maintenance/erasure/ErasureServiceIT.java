@@ -16,8 +16,8 @@ import dev.hookline.outbox.MessageIds;
 import dev.hookline.outbox.Outbox;
 import dev.hookline.outbox.OutboxConfig;
 import dev.hookline.outbox.OutboxDatabase;
+import dev.hookline.schema.ApplicationSchema;
 import dev.hookline.schema.MigratedDatabase;
-import dev.hookline.schema.SchemaPlugin;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.testsupport.junit.ServersExtension;
 import java.nio.file.Files;
@@ -160,8 +160,8 @@ class ErasureServiceIT {
     assertThat(
             String.join("", erasures.warnings())
                 .contains("does not define the tables added_later."))
-        .as("a warning, unless a plugin could have defined the table")
-        .isEqualTo(SchemaPlugin.all().isEmpty());
+        .as("a warning, unless an application could have defined the table")
+        .isEqualTo(ApplicationSchema.INSTALLED.isEmpty());
   }
 
   @Test

@@ -1,11 +1,12 @@
 package dev.hookline.worker.rule;
 
+import dev.hookline.application.Application;
+import dev.hookline.application.ApplicationProgress;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.Sleeper;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.flink.FlinkClient;
 import dev.hookline.clients.kafka.WebhookLog;
-import dev.hookline.clients.progress.ApplicationProgress;
 import dev.hookline.clients.progress.CatchUp;
 import dev.hookline.clients.progress.JobProgress;
 import dev.hookline.outbox.Outbox;
@@ -35,14 +36,14 @@ final class CompletenessTracker implements AutoCloseable {
   private final Outbox outbox;
   private final ClickHouseClient clickHouse;
   private final InstantSource clock;
-  private final ApplicationProgress application = ApplicationProgress.load();
+  private final Application application = Application.load();
 
   /** The markers that have passed the job, and wait for the application. Newest first. */
   private final Deque<Marker> written = new ArrayDeque<>();
 
   private final Map<String, Instant> lastComplete = new HashMap<>();
   private @Nullable WebhookLog log;
-  private ApplicationProgress.Snapshot progress = ApplicationProgress.Snapshot.NONE;
+  private ApplicationProgress progress = ApplicationProgress.NONE;
 
   /** The marker that has not passed the job yet. */
   private @Nullable Marker marker;
@@ -88,7 +89,7 @@ final class CompletenessTracker implements AutoCloseable {
     }
     boolean isNewlyWritten = marker != null && isInKafka() && isWritten();
     if (isNewlyWritten || !written.isEmpty()) {
-      progress = application.read(clickHouse);
+      progress = application.progress(clickHouse);
     }
     if (isNewlyWritten) {
       marker.writtenAt = progress.readAt();
@@ -118,17 +119,17 @@ final class CompletenessTracker implements AutoCloseable {
   String waitingFor(String org) {
     boolean isWritten = !written.isEmpty() && written.getFirst().at.isAfter(last(org));
     return isWritten
-        ? progress.pendingWork(org, written.getFirst().writtenAt).orElse(waitingFor)
+        ? progress.of(org).pendingWork(written.getFirst().writtenAt).orElse(waitingFor)
         : waitingFor;
   }
 
   /** Names what the application has failed to process for an organisation, as of the last poll. */
   Optional<String> failedWork(String org) {
-    return progress.failedWork(org);
+    return progress.of(org).failure().map(ApplicationProgress.Failure::work);
   }
 
   private boolean isProcessed(Marker candidate, String org) {
-    return progress.pendingWork(org, candidate.writtenAt).isEmpty();
+    return progress.of(org).pendingWork(candidate.writtenAt).isEmpty();
   }
 
   private boolean isInKafka() {

@@ -4,7 +4,7 @@ import dev.hookline.alerts.DestinationConfig;
 import dev.hookline.outbox.DestinationQueue;
 import dev.hookline.outbox.LeasedMessage;
 import dev.hookline.outbox.OutboxException;
-import dev.hookline.worker.PeriodicTask;
+import dev.hookline.task.PeriodicTask;
 import dev.hookline.worker.send.SendOutcome.Result;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package dev.hookline.standalone.supervisor;
 
-import dev.hookline.schema.SchemaPlugin;
+import dev.hookline.schema.ApplicationSchema;
 import dev.hookline.standalone.servers.Host;
 import dev.hookline.standalone.servers.process.ChildProcess;
 import dev.hookline.standalone.servers.process.Jvm;
@@ -57,7 +57,7 @@ public final class ServerProcess extends ProcessService {
      */
     public List<Path> libs(Path dist) {
       Path own = dist.resolve("lib").resolve(label());
-      return this == GATEWAY || SchemaPlugin.all().isEmpty()
+      return this == GATEWAY || ApplicationSchema.INSTALLED.isEmpty()
           ? List.of(own)
           : List.of(own, dist.resolve("lib/application"));
     }

@@ -1,4 +1,4 @@
-package dev.hookline.worker;
+package dev.hookline.task;
 
 import java.time.Duration;
 import java.util.function.Supplier;

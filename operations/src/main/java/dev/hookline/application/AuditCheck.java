@@ -1,22 +1,14 @@
-package dev.hookline.audit;
+package dev.hookline.application;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.progress.WaitBudget;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.ServiceLoader;
 import java.util.function.Consumer;
 
-/**
- * The plugin interface through which an application, such as the delivery metrics, adds a check of
- * its own tables to an audit.
- */
+/** An {@link Application}'s check of its own tables, which ends an audit. */
 public interface AuditCheck {
-
-  /** Loads the check that {@link Audit} runs; empty if no application is on the class path. */
-  static Optional<AuditCheck> load() {
-    return ServiceLoader.load(AuditCheck.class).findFirst();
-  }
 
   /** Waits until the application has processed what the job wrote, and checks its tables. */
   Result run(Request request) throws InterruptedException;

@@ -1,4 +1,4 @@
-package dev.hookline.clients.progress;
+package dev.hookline.application;
 
 import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;

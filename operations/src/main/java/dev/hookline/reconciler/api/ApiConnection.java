@@ -1,11 +1,10 @@
-package dev.hookline.worker;
+package dev.hookline.reconciler.api;
 
 import dev.hookline.config.ConnectionStore;
 import dev.hookline.config.Secret;
 import dev.hookline.provider.gitea.GiteaProvider;
 import dev.hookline.provider.github.GitHubProvider;
 import dev.hookline.provider.gitlab.GitLabProvider;
-import dev.hookline.reconciler.api.ApiConfig;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;

@@ -1,10 +1,6 @@
-package dev.hookline.console;
+package dev.hookline.panels;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
-import dev.hookline.panels.ConfiguredSourceReader;
-import dev.hookline.panels.OrganisationReader;
-import dev.hookline.panels.ParameterException;
-import dev.hookline.panels.PeopleVisibility;
 import java.util.Map;
 
 /**
@@ -73,7 +69,7 @@ public final class ApiRequest {
    * Returns the {@code org} query parameter, which may be omitted if there is only one
    * organisation.
    */
-  String org() {
+  public String org() {
     return optional("org").isEmpty() ? new OrganisationReader(clickhouse).only() : optional("org");
   }
 }

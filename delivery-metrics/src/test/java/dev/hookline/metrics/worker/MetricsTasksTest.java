@@ -2,21 +2,24 @@ package dev.hookline.metrics.worker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hookline.application.Application;
+import dev.hookline.application.ApplicationTasks;
 import dev.hookline.config.ConnectionStore;
+import dev.hookline.factstore.SampledFactCheck;
+import dev.hookline.reconciler.api.ApiConnection;
+import dev.hookline.task.ScheduledTask;
 import dev.hookline.testsupport.docs.Checkout;
-import dev.hookline.worker.ApiConnection;
-import dev.hookline.worker.ScheduledTask;
 import dev.hookline.worker.WorkerConfig;
-import dev.hookline.worker.WorkerPlugin;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class MetricsWorkerPluginTest {
+class MetricsTasksTest {
   @ParameterizedTest
   @CsvSource({
     "github, import-acme parents-acme",
@@ -32,13 +35,22 @@ class MetricsWorkerPluginTest {
         ApiConnection.ofFile(
                 new ConnectionStore(directory), new ConnectionStore.Key("acme", source))
             .orElseThrow();
+
+    assertThat(tasks().ofConnection().apply(connection))
+        .map(ScheduledTask::name)
+        .containsExactly(names.split(" ", 0));
+  }
+
+  @Test
+  void theContinuousAuditChecksTheFacts() {
+    assertThat(tasks().auditCheck()).containsInstanceOf(SampledFactCheck.class);
+  }
+
+  private static ApplicationTasks tasks() {
     WorkerConfig config =
         WorkerConfig.load(
             Checkout.root().resolve("conf/worker.yaml"),
-            Map.of("HOOKLINE_ANALYST_PASSWORD", "unused"));
-
-    assertThat(WorkerPlugin.load().tasksOf(connection, config, () -> {}))
-        .map(ScheduledTask::name)
-        .containsExactly(names.split(" ", 0));
+            Map.of("HOOKLINE_ANALYST_PASSWORD", "unused", "HOOKLINE_WRITER_PASSWORD", "unused"));
+    return Application.load().tasks(config.taskContext(() -> {}));
   }
 }

@@ -1,9 +1,5 @@
-package dev.hookline.metrics.chaos;
+package dev.hookline.chaos.nemesis;
 
-import dev.hookline.chaos.nemesis.Await;
-import dev.hookline.chaos.nemesis.FaultHadNoEffectException;
-import dev.hookline.chaos.nemesis.FaultInjector;
-import dev.hookline.chaos.nemesis.KillInjector;
 import dev.hookline.chaos.stack.ChaosStack;
 import dev.hookline.testsupport.proxy.RequestHold;
 import java.time.Duration;

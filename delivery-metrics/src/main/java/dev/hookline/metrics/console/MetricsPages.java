@@ -1,10 +1,10 @@
 package dev.hookline.metrics.console;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import dev.hookline.console.ApiRequest;
-import dev.hookline.console.ConsolePlugin;
+import dev.hookline.application.ApplicationPages;
 import dev.hookline.console.PipelineApi;
 import dev.hookline.console.PipelineApi.OrganisationChoices;
+import dev.hookline.panels.ApiRequest;
 import dev.hookline.panels.OrganisationReader;
 import dev.hookline.panels.Panel;
 import dev.hookline.panels.PanelHeader;
@@ -39,7 +39,7 @@ import java.util.stream.Stream;
  * Adds the pages of the delivery metrics (panels, explanations, search, traces and Setup) and the
  * read API to the console.
  */
-public final class MetricsConsolePlugin implements ConsolePlugin {
+public final class MetricsPages {
   static final Map<String, BiFunction<TraceReader, String, Optional<?>>> TRACE_PAGES =
       Map.of(
           "change", TraceReader::change,
@@ -70,28 +70,26 @@ public final class MetricsConsolePlugin implements ConsolePlugin {
   record SearchAnswer(
       @JsonUnwrapped SearchResult result, Map<ChangeState, TracePage.Status> tags) {}
 
-  @Override
-  public List<String> styleSheets() {
-    return List.of("metric-panel.css", "metric-pages.css", "trace.css");
+  private MetricsPages() {}
+
+  public static ApplicationPages create() {
+    return new ApplicationPages(
+        endpoints(),
+        List.of("metric-panel.css", "metric-pages.css", "trace.css"),
+        List.of("metric-pages.js"));
   }
 
-  @Override
-  public String script() {
-    return "metric-pages.js";
-  }
-
-  @Override
-  public Map<String, Function<ApiRequest, Object>> endpoints() {
+  private static Map<String, Function<ApiRequest, Object>> endpoints() {
     Map<String, Function<ApiRequest, Object>> endpoints = new HashMap<>();
     Map<String, List<PanelHeader>> pages = PanelHeader.byPage(Panels.all().values());
     endpoints.put("pages", request -> pages);
-    endpoints.put("choices", MetricsConsolePlugin::choices);
-    endpoints.put("setup", MetricsConsolePlugin::setup);
-    endpoints.put("assumptions", MetricsConsolePlugin::assumptions);
-    endpoints.put("panel", MetricsConsolePlugin::panel);
-    endpoints.put("explain", MetricsConsolePlugin::explain);
-    endpoints.put("search", MetricsConsolePlugin::search);
-    endpoints.put("events", MetricsConsolePlugin::events);
+    endpoints.put("choices", MetricsPages::choices);
+    endpoints.put("setup", MetricsPages::setup);
+    endpoints.put("assumptions", MetricsPages::assumptions);
+    endpoints.put("panel", MetricsPages::panel);
+    endpoints.put("explain", MetricsPages::explain);
+    endpoints.put("search", MetricsPages::search);
+    endpoints.put("events", MetricsPages::events);
     for (String kind : TRACE_PAGES.keySet()) {
       endpoints.put(kind, request -> trace(kind, request));
     }

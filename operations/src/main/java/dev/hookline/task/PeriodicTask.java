@@ -1,8 +1,8 @@
-package dev.hookline.worker;
+package dev.hookline.task;
 
 /**
- * Background work that a {@link TaskRunner} repeats on one thread. A task must be idempotent: the
- * process may be killed at any point.
+ * Background work that the worker repeats on one thread. A task must be idempotent: the process may
+ * be killed at any point.
  */
 public interface PeriodicTask extends AutoCloseable {
 

@@ -1,6 +1,7 @@
 package dev.hookline.metrics.worker;
 
-import dev.hookline.audit.AuditCheck;
+import dev.hookline.application.ApplicationTasks;
+import dev.hookline.application.TaskContext;
 import dev.hookline.clients.Sleeper;
 import dev.hookline.config.ConnectionStore;
 import dev.hookline.config.Secret;
@@ -11,16 +12,13 @@ import dev.hookline.importer.Importer;
 import dev.hookline.importer.gitea.CommitFetcher;
 import dev.hookline.importer.gitea.GiteaApi;
 import dev.hookline.importer.github.ParentFetcher;
-import dev.hookline.reconciler.AcceptedEventsWait;
 import dev.hookline.reconciler.GatewaySender;
 import dev.hookline.reconciler.GitLabReconciler;
 import dev.hookline.reconciler.api.ApiConfig;
+import dev.hookline.reconciler.api.ApiConnection;
 import dev.hookline.reconciler.api.GitHubApi;
-import dev.hookline.worker.ApiConnection;
-import dev.hookline.worker.PeriodicTask;
-import dev.hookline.worker.ScheduledTask;
-import dev.hookline.worker.WorkerConfig;
-import dev.hookline.worker.WorkerPlugin;
+import dev.hookline.task.PeriodicTask;
+import dev.hookline.task.ScheduledTask;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -44,8 +42,8 @@ import org.slf4j.LoggerFactory;
  *       {@link CommitFetcher}).
  * </ul>
  */
-public final class MetricsWorkerPlugin implements WorkerPlugin {
-  private static final Logger LOG = LoggerFactory.getLogger(MetricsWorkerPlugin.class);
+public final class MetricsTasks {
+  private static final Logger LOG = LoggerFactory.getLogger(MetricsTasks.class);
   private static final Duration PROGRESS_LOG_INTERVAL = Duration.ofSeconds(10);
 
   /**
@@ -62,12 +60,20 @@ public final class MetricsWorkerPlugin implements WorkerPlugin {
 
   private static final Duration COMMITS_INTERVAL = Duration.ofSeconds(30);
 
-  /** The fact store; empty if the password of ClickHouse's writer user is not configured. */
-  private Optional<FactStore> facts = Optional.empty();
+  private MetricsTasks() {}
 
-  @Override
-  public List<ScheduledTask> tasks(WorkerConfig config) {
-    facts = config.clickhouse().writer().map(FactStore::new);
+  /** Creates the tasks of one worker, which share one fact store. */
+  public static ApplicationTasks create(TaskContext context) {
+    Optional<FactStore> facts =
+        context.hasWriter() ? Optional.of(new FactStore(context.writer().get())) : Optional.empty();
+    return new ApplicationTasks(
+        writingTasks(facts, context),
+        connection -> tasksOf(connection, context),
+        facts.map(SampledFactCheck::new),
+        () -> facts.isEmpty() ? Map.of() : Map.of("failed.scopes", facts.get().failedScopes()));
+  }
+
+  private static List<ScheduledTask> writingTasks(Optional<FactStore> facts, TaskContext context) {
     return List.of(
         new ScheduledTask(
             "facts",
@@ -77,40 +83,28 @@ public final class MetricsWorkerPlugin implements WorkerPlugin {
             "large-facts", () -> largeFactsTask(facts.orElseThrow()), LARGE_FACTS_INTERVAL),
         new ScheduledTask(
             "findings",
-            () -> new FindingScheduler(config.requireWriter())::updateDue,
+            () -> new FindingScheduler(context.writer().get())::updateDue,
             FindingScheduler.POLL_INTERVAL));
   }
 
-  @Override
-  public List<ScheduledTask> tasksOf(
-      ApiConnection connection, WorkerConfig config, AcceptedEventsWait job) {
+  private static List<ScheduledTask> tasksOf(ApiConnection connection, TaskContext context) {
     String org = connection.key().org();
     Secret secret = connection.secret();
     if (connection.api() instanceof ApiConfig.Gitea gitea) {
-      Supplier<PeriodicTask> commits = () -> commitsTask(config, org, gitea, secret);
+      Supplier<PeriodicTask> commits = () -> commitsTask(context, org, gitea, secret);
       return List.of(new ScheduledTask(connection.taskName("commits"), commits, COMMITS_INTERVAL));
     }
     ScheduledTask imports =
         new ScheduledTask(
             connection.taskName("import"),
-            () -> importTask(connection, config, job),
+            () -> importTask(connection, context),
             ImportTask.POLL_INTERVAL);
     if (connection.api() instanceof ApiConfig.GitHub github) {
-      Supplier<PeriodicTask> parents = () -> parentsTask(config, org, github, secret);
+      Supplier<PeriodicTask> parents = () -> parentsTask(context, org, github, secret);
       return List.of(
           imports, new ScheduledTask(connection.taskName("parents"), parents, PARENTS_INTERVAL));
     }
     return List.of(imports);
-  }
-
-  @Override
-  public Optional<AuditCheck> auditCheck() {
-    return facts.map(SampledFactCheck::new);
-  }
-
-  @Override
-  public Map<String, Number> gauges() {
-    return facts.isEmpty() ? Map.of() : Map.of("failed.scopes", facts.get().failedScopes());
   }
 
   /**
@@ -129,39 +123,41 @@ public final class MetricsWorkerPlugin implements WorkerPlugin {
 
   /** Returns the task that fetches missing ancestors of deployed commits from GitHub. */
   private static PeriodicTask parentsTask(
-      WorkerConfig config, String org, ApiConfig.GitHub github, Secret secret) {
+      TaskContext context, String org, ApiConfig.GitHub github, Secret secret) {
     GitHubApi api = new GitHubApi(github, org, Sleeper.SYSTEM, LOG::info);
     ParentFetcher fetcher =
-        new ParentFetcher(api, org, config.requireWriter(), config.gatewaySender(secret, LOG));
+        new ParentFetcher(api, org, context.writer().get(), sender(context, secret));
     return new ReportingTask(fetcher::run, fetcher::problems);
   }
 
   /** Returns the task that fetches the commits that Gitea's push webhooks omit. */
   private static PeriodicTask commitsTask(
-      WorkerConfig config, String org, ApiConfig.Gitea gitea, Secret secret) {
+      TaskContext context, String org, ApiConfig.Gitea gitea, Secret secret) {
     GiteaApi api = new GiteaApi(gitea, Sleeper.SYSTEM, LOG::info);
     CommitFetcher fetcher =
-        new CommitFetcher(api, org, config.requireWriter(), config.gatewaySender(secret, LOG));
+        new CommitFetcher(api, org, context.writer().get(), sender(context, secret));
     return new ReportingTask(fetcher::run, fetcher::problems);
   }
 
-  private static PeriodicTask importTask(
-      ApiConnection connection, WorkerConfig config, AcceptedEventsWait job) {
-    ConnectionStore journals =
-        new ConnectionStore(config.imports().journals().or(config::connections).orElseThrow());
+  private static PeriodicTask importTask(ApiConnection connection, TaskContext context) {
+    ConnectionStore journals = new ConnectionStore(context.journals().orElseThrow());
     Path journal = journals.file(connection.key(), "journal");
-    GatewaySender gateway = config.gatewaySender(connection.secret(), LOG);
+    GatewaySender gateway = sender(context, connection.secret());
     String org = connection.key().org();
     Importer importer =
-        new Importer(org, config.requireWriter(), gateway, journal, LOG::warn, progressLog());
+        new Importer(org, context.writer().get(), gateway, journal, LOG::warn, progressLog());
     return new ImportTask(
         connection,
         journals,
         importer,
-        api -> new GitLabReconciler(api, org, config.requireWriter(), gateway::offer),
-        job,
-        config.imports().interval(),
+        api -> new GitLabReconciler(api, org, context.writer().get(), gateway::offer),
+        context.job(),
+        context.importInterval(),
         Clock.systemUTC());
+  }
+
+  private static GatewaySender sender(TaskContext context, Secret secret) {
+    return new GatewaySender(context.gateway(), secret, Sleeper.SYSTEM, LOG::info);
   }
 
   /**

@@ -1,4 +1,4 @@
-package dev.hookline.audit;
+package dev.hookline.clients.progress;
 
 import dev.hookline.clients.Sleeper;
 import java.time.Duration;
@@ -28,7 +28,7 @@ public final class WaitBudget {
   /**
    * Sleeps for the given time or until the budget runs out, and returns whether any budget is left.
    */
-  boolean sleep(Duration time) throws InterruptedException {
+  public boolean sleep(Duration time) throws InterruptedException {
     return spend(
         (timeout, clock) -> {
           clock.sleep(Collections.min(List.of(time, timeout)));

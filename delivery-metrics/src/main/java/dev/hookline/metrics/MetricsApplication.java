@@ -1,0 +1,53 @@
+package dev.hookline.metrics;
+
+import dev.hookline.application.Application;
+import dev.hookline.application.ApplicationPages;
+import dev.hookline.application.ApplicationProgress;
+import dev.hookline.application.ApplicationTasks;
+import dev.hookline.application.AuditCheck;
+import dev.hookline.application.TaskContext;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.factstore.FactCheck;
+import dev.hookline.factstore.FactProgress;
+import dev.hookline.factstore.MetricsProgress;
+import dev.hookline.metrics.console.MetricsPages;
+import dev.hookline.metrics.worker.MetricsTasks;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Adds the delivery metrics to the pipeline. Each process has only its own jars beside the
+ * application's, so the code for one process stays in a class of its own, which the others never
+ * load.
+ */
+public final class MetricsApplication implements Application {
+  @Override
+  public ApplicationTasks tasks(TaskContext context) {
+    return MetricsTasks.create(context);
+  }
+
+  @Override
+  public ApplicationPages pages() {
+    return MetricsPages.create();
+  }
+
+  @Override
+  public Optional<AuditCheck> auditCheck() {
+    return Optional.of(new FactCheck());
+  }
+
+  @Override
+  public ApplicationProgress progress(ClickHouseClient clickHouse) {
+    return MetricsProgress.of(new FactProgress(clickHouse).read());
+  }
+
+  @Override
+  public ApplicationProgress unknownProgress() {
+    return MetricsProgress.unknown();
+  }
+
+  @Override
+  public Runnable beginQuery(ClickHouseClient clickHouse, String org, Set<String> tables) {
+    return MetricsProgress.beginQuery(clickHouse, org, tables);
+  }
+}

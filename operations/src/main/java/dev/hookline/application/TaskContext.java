@@ -1,0 +1,26 @@
+package dev.hookline.application;
+
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.reconciler.AcceptedEventsWait;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * What the worker gives to an application's tasks.
+ *
+ * @param writer creates a client of ClickHouse's writer; unless {@code hasWriter}, it throws an
+ *     error that names the missing setting
+ * @param gateway where the events that a task reads from an API are sent
+ * @param importInterval between the starts of two imports of a connection without webhooks
+ * @param journals the writable directory of the imports' journals; present if there are connections
+ */
+public record TaskContext(
+    boolean hasWriter,
+    Supplier<ClickHouseClient> writer,
+    URI gateway,
+    Duration importInterval,
+    Optional<Path> journals,
+    AcceptedEventsWait job) {}
