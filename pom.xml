@@ -194,8 +194,9 @@
       <dependency><groupId>org.apache.logging.log4j</groupId><artifactId>log4j-slf4j2-impl</artifactId><version>${log4j.version}</version></dependency>
       <dependency><groupId>org.apache.logging.log4j</groupId><artifactId>log4j-slf4j-impl</artifactId><version>${log4j.version}</version></dependency>
 
-
       <dependency><groupId>net.jqwik</groupId><artifactId>jqwik</artifactId><version>${jqwik.version}</version></dependency>
+      <!-- checks the rules between our packages, also for cycles, which the enforcer cannot -->
+      <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><version>1.5.1</version></dependency>
       <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><version>${assertj.version}</version></dependency>
       <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><version>${awaitility.version}</version></dependency>
       <dependency><groupId>org.seleniumhq.selenium</groupId><artifactId>selenium-chrome-driver</artifactId><version>${selenium.version}</version></dependency>
@@ -462,6 +463,7 @@
                 </configuration>
               </execution>
               <execution>
+                <!-- Which libraries a package may use. PackageRulesTest has the rules between our own packages. -->
                 <id>banned-imports</id>
                 <goals><goal>enforce</goal></goals>
                 <phase>process-sources</phase>
@@ -471,7 +473,13 @@
                       <includeTestCode>false</includeTestCode>
                       <reason>These libraries do no I/O.</reason>
                       <basePackages><basePackage>dev.hookline.contract.**</basePackage><basePackage>dev.hookline.model.**</basePackage><basePackage>dev.hookline.facts.**</basePackage><basePackage>dev.hookline.config.**</basePackage><basePackage>dev.hookline.provider.**</basePackage><basePackage>dev.hookline.secrets.**</basePackage></basePackages>
-                      <bannedImports><bannedImport>org.apache.kafka.**</bannedImport><bannedImport>org.apache.flink.**</bannedImport><bannedImport>com.clickhouse.**</bannedImport><bannedImport>io.javalin.**</bannedImport><bannedImport>redis.clients.**</bannedImport><bannedImport>java.net.http.**</bannedImport></bannedImports>
+                      <bannedImports><bannedImport>org.apache.kafka.**</bannedImport><bannedImport>org.apache.flink.**</bannedImport><bannedImport>com.clickhouse.**</bannedImport><bannedImport>io.javalin.**</bannedImport><bannedImport>redis.clients.**</bannedImport><bannedImport>java.net.http.**</bannedImport><bannedImport>org.apache.hc.**</bannedImport><bannedImport>java.sql.**</bannedImport><bannedImport>org.eclipse.jgit.**</bannedImport></bannedImports>
+                    </RestrictImports>
+                    <RestrictImports>
+                      <reason>The facts are a pure function of the objects and the catalog.</reason>
+                      <basePackages><basePackage>dev.hookline.facts.**</basePackage><basePackage>dev.hookline.model.**</basePackage></basePackages>
+                      <includeTestCode>false</includeTestCode>
+                      <bannedImports><bannedImport>java.nio.file.**</bannedImport><bannedImport>java.io.File</bannedImport><bannedImport>java.net.**</bannedImport></bannedImports>
                     </RestrictImports>
                     <RestrictImports>
                       <includeTestCode>false</includeTestCode>
@@ -484,22 +492,21 @@
                       <includeTestCode>false</includeTestCode>
                       <reason>The gateway knows neither Flink nor ClickHouse.</reason>
                       <basePackages><basePackage>dev.hookline.gateway.**</basePackage></basePackages>
-                      <bannedImports><bannedImport>org.apache.flink.**</bannedImport><bannedImport>com.clickhouse.**</bannedImport><bannedImport>dev.hookline.clients.**</bannedImport><bannedImport>dev.hookline.schema.**</bannedImport></bannedImports>
+                      <bannedImports><bannedImport>org.apache.flink.**</bannedImport><bannedImport>com.clickhouse.**</bannedImport><bannedImport>org.apache.hc.**</bannedImport></bannedImports>
                     </RestrictImports>
                     <RestrictImports>
                       <includeTestCode>false</includeTestCode>
                       <reason>The job reads Kafka, and writes through the sink.</reason>
                       <basePackages><basePackage>dev.hookline.jobs.**</basePackage></basePackages>
-                      <bannedImports><bannedImport>io.javalin.**</bannedImport><bannedImport>redis.clients.**</bannedImport><bannedImport>java.net.http.**</bannedImport><bannedImport>dev.hookline.clients.**</bannedImport><bannedImport>dev.hookline.schema.**</bannedImport></bannedImports>
+                      <bannedImports><bannedImport>io.javalin.**</bannedImport><bannedImport>redis.clients.**</bannedImport><bannedImport>java.net.http.**</bannedImport><bannedImport>org.apache.hc.**</bannedImport></bannedImports>
                     </RestrictImports>
                     <RestrictImports>
                       <includeTestCode>false</includeTestCode>
                       <reason>Use dev.hookline.clients to reach Flink and ClickHouse. Other modules' internals are private.</reason>
                       <basePackages><basePackage>dev.hookline.maintenance.**</basePackage><basePackage>dev.hookline.tables.**</basePackage><basePackage>dev.hookline.status.**</basePackage><basePackage>dev.hookline.panels.**</basePackage><basePackage>dev.hookline.reports.**</basePackage><basePackage>dev.hookline.alerts.**</basePackage><basePackage>dev.hookline.audit.**</basePackage><basePackage>dev.hookline.factstore.**</basePackage><basePackage>dev.hookline.findings.**</basePackage><basePackage>dev.hookline.importer.**</basePackage><basePackage>dev.hookline.reconciler.**</basePackage><basePackage>dev.hookline.worker.**</basePackage><basePackage>dev.hookline.console.**</basePackage><basePackage>dev.hookline.cli.**</basePackage><basePackage>dev.hookline.standalone.supervisor.**</basePackage><basePackage>dev.hookline.simulator.**</basePackage></basePackages>
-                      <bannedImports><bannedImport>org.apache.flink.**</bannedImport><bannedImport>com.clickhouse.**</bannedImport><bannedImport>redis.clients.**</bannedImport><bannedImport>dev.hookline.jobs.**</bannedImport><bannedImport>dev.hookline.sink.**</bannedImport><bannedImport>dev.hookline.schema.internal.**</bannedImport></bannedImports>
+                      <bannedImports><bannedImport>org.apache.flink.**</bannedImport><bannedImport>com.clickhouse.**</bannedImport><bannedImport>redis.clients.**</bannedImport><bannedImport>dev.hookline.schema.internal.**</bannedImport></bannedImports>
                     </RestrictImports>
                     <RestrictImports>
-                      <includeTestCode>true</includeTestCode>
                       <reason>These are another library's private copies: they change without notice.</reason>
                       <!-- The chaos suite runs the ZooKeeper in Flink's jars, which saves it a download. -->
                       <exclusions><exclusion>dev.hookline.chaos.stack.ZooKeeperServer</exclusion></exclusions>
@@ -511,7 +518,6 @@
                       </bannedImports>
                     </RestrictImports>
                     <RestrictImports>
-                      <includeTestCode>true</includeTestCode>
                       <reason>JUnit 4 is on the class path only for Flink's harness; tests are JUnit 5.</reason>
                       <bannedImports>
                         <bannedImport>org.junit.Test</bannedImport>
@@ -520,7 +526,6 @@
                       </bannedImports>
                     </RestrictImports>
                     <RestrictImports>
-                      <includeTestCode>true</includeTestCode>
                       <reason>Logging goes through slf4j, so that each process chooses its own back end.</reason>
                       <bannedImports>
                         <bannedImport>java.util.logging.**</bannedImport>

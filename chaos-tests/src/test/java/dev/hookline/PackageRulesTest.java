@@ -1,0 +1,54 @@
+package dev.hookline;
+
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static dev.hookline.PackageRules.BASE;
+import static dev.hookline.PackageRules.LIBRARIES;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The layers of the pipeline. They are tested here because only this module sees them all. */
+class PackageRulesTest {
+  private static final String TABLES = BASE + " clients schema tables";
+
+  @ParameterizedTest(name = "{0}")
+  @CsvSource({
+    "config, ''",
+    "model, ''",
+    "contract, config",
+    "provider, config model contract",
+    "secrets, " + BASE,
+    "server, config",
+    "clients, " + BASE,
+    "outbox, " + BASE,
+    "gateway, outbox server " + BASE,
+    "jobs, sink " + BASE,
+    "schema, clients " + BASE,
+    "tables, " + TABLES,
+    "task, ''",
+    "panels, " + TABLES,
+    "reconciler, clients outbox " + BASE,
+    "application, clients task panels reconciler " + BASE,
+    "status, application " + TABLES,
+    "alerts, application outbox " + TABLES,
+    "audit, application status " + TABLES,
+    "maintenance, audit status outbox " + TABLES,
+    "worker, server " + LIBRARIES,
+    "console, server application panels status " + TABLES,
+    "cli, " + LIBRARIES,
+    "standalone, gateway worker console cli simulator " + LIBRARIES
+  })
+  void aPackageUsesOnlyItsLayer(String name, String allowed) {
+    PackageRules.assertUsesOnly(name, allowed);
+  }
+
+  @Test
+  void noTwoTopLevelPackagesUseEachOther() {
+    slices()
+        .matching("dev.hookline.(*)..")
+        .should()
+        .beFreeOfCycles()
+        .check(PackageRules.read("dev.hookline"));
+  }
+}
