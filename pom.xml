@@ -47,8 +47,6 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <hookline.dist>${maven.multiModuleProjectDirectory}/target/dist</hookline.dist>
-    <!-- A failed integration test runs once more, and is listed as a flake if it then passes. Modules that test exactness set 0. -->
-    <test.reruns>1</test.reruns>
     <!-- The tags of the first tier's *Test and *IT classes. dev/run-tests selects the same. -->
     <test.unit.tags>!bulk</test.unit.tags>
     <test.integration.tags>core &amp; !bulk</test.integration.tags>
@@ -336,7 +334,6 @@
             <useManifestOnlyJar>false</useManifestOnlyJar>
             <trimStackTrace>false</trimStackTrace>
             <groups>${test.integration.tags}</groups>
-            <rerunFailingTestsCount>${test.reruns}</rerunFailingTestsCount>
             <!-- as in unit tests, instead of the module's jar -->
             <classesDirectory>${project.build.outputDirectory}</classesDirectory>
             <argLine>"@${maven.multiModuleProjectDirectory}/dev/test-jvm.options" ${test.heap} -Djava.io.tmpdir="${project.build.directory}"</argLine>

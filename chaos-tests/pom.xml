@@ -11,7 +11,6 @@
   <description>Kills, pauses and disconnects the real processes under load, and checks every accepted delivery.</description>
 
   <properties>
-    <test.reruns>0</test.reruns>
     <hookline.lib>chaos</hookline.lib>
   </properties>
 

@@ -11,7 +11,6 @@
   <description>The delivery metrics: an application on the pipeline's tables. The pipeline works without this folder.</description>
 
   <properties>
-    <test.reruns>0</test.reruns>
     <hookline.lib>application</hookline.lib>
   </properties>
 

@@ -10,10 +10,6 @@
   <artifactId>flink-jobs</artifactId>
   <description>The Flink job: decodes, normalizes, drops duplicates, counts.</description>
 
-  <properties>
-    <test.reruns>0</test.reruns>
-  </properties>
-
   <dependencies>
     <dependency><groupId>dev.hookline</groupId><artifactId>common</artifactId></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>sink-clickhouse</artifactId></dependency>

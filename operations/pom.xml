@@ -12,7 +12,6 @@
 
   <properties>
     <echarts.archive>${project.build.directory}/echarts-${echarts.version}.tgz</echarts.archive>
-    <test.reruns>0</test.reruns>
   </properties>
 
   <dependencies>

@@ -12,7 +12,6 @@
   <description>The ClickHouse sink as a connector for Flink SQL.</description>
 
   <properties>
-    <test.reruns>0</test.reruns>
     <shaded>dev.hookline.shaded</shaded>
   </properties>
 

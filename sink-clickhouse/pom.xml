@@ -22,10 +22,6 @@
     <tag>v${revision}</tag>
   </scm>
 
-  <properties>
-    <test.reruns>0</test.reruns>
-  </properties>
-
   <dependencies>
     <dependency><groupId>org.apache.flink</groupId><artifactId>flink-streaming-java</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.apache.flink</groupId><artifactId>flink-clients</artifactId><scope>provided</scope></dependency>

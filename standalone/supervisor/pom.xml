@@ -12,7 +12,6 @@
   <description>Runs all of Hookline on one machine. Adds the commands up, down, logs and demo.</description>
 
   <properties>
-    <test.reruns>0</test.reruns>
     <hookline.lib>standalone</hookline.lib>
   </properties>
 

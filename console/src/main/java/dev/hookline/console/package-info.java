@@ -1,4 +1,4 @@
-/** The web page and its read-only API. The scripts that draw panels are in operations/panels. */
+/** The web page and its read-only API. The scripts that draw panels are in operations/. */
 @NullMarked
 package dev.hookline.console;
 
