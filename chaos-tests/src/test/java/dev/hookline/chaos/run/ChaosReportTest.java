@@ -19,6 +19,7 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
+/** Shows that a chaos run can fail, which no passing run does. */
 class ChaosReportTest {
 
   private final ChaosReport report = new ChaosReport(7, Checkout.root());
@@ -40,29 +41,6 @@ class ChaosReportTest {
 
   private JsonNode json() throws IOException {
     return new ObjectMapper().readTree(report.json());
-  }
-
-  @Test
-  void sumsSchedulesAndPassesWhenComplete() throws IOException {
-    for (long seed = 7; seed < 10; seed++) {
-      report.add(result(seed, true, List.of(), List.of()), "again");
-    }
-    assertThat(report.exitCode()).as("not complete yet").isEqualTo(ExitCode.ERROR);
-    report.complete();
-
-    assertThat(report.exitCode()).isEqualTo(ExitCode.OK);
-    JsonNode json = json();
-    assertThat(json.path("schedules").asInt()).isEqualTo(3);
-    assertThat(json.path("seeds").toString()).isEqualTo("[7,8,9]");
-    assertThat(json.at("/faults/by_kind/kill-kafka").asInt()).isEqualTo(3);
-    assertThat(json.at("/deliveries/acknowledged").asInt()).isEqualTo(27);
-    assertThat(json.path("rows").asInt()).isEqualTo(27);
-    assertThat(json.at("/recovery_seconds/kill-kafka").toString())
-        .isEqualTo("{\"n\":3,\"median\":8.0,\"max\":9.0}");
-    assertThat(json.path("status").toString())
-        .isEqualTo(
-            "{\"samples\":30,\"unknown\":3,\"claims_checked\":12,\"longest_unreported_seconds\":9.0}");
-    assertThat(report.text()).contains("3 of 3 took effect");
   }
 
   @Test

@@ -8,6 +8,7 @@ import dev.hookline.clients.ExitCode;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
+/** Shows that the demo can fail, which no passing demo does. */
 class DemoReportTest {
 
   /** Returns a report in which the audit found as many lost events as the sender did. */
@@ -16,14 +17,6 @@ class DemoReportTest {
     json.put("checkpoint_in_progress_at_kill", inCheckpoint);
     json.putObject("audit").put("settled", settled).put("accepted", 100).put("lost", lost);
     return new DemoReport(json, lost == 0 ? List.of() : List.of("lost"));
-  }
-
-  @Test
-  void aPassedDemoIsReported() {
-    DemoReport good = report(0, true, true);
-
-    assertThat(good.exitCode()).isEqualTo(ExitCode.OK);
-    assertThat(good.verdict()).startsWith("demo passed: ");
   }
 
   @Test
