@@ -101,7 +101,7 @@ public final class ChaosMain implements Callable<Integer> {
     System.exit(commandLine().execute(arguments));
   }
 
-  static CommandLine commandLine() {
+  private static CommandLine commandLine() {
     return new CommandLine(new ChaosMain())
         .setExecutionExceptionHandler(
             (failure, command, parsed) -> {
@@ -168,7 +168,7 @@ public final class ChaosMain implements Callable<Integer> {
   }
 
   /** Locks the directory, because a second run would delete the first run's stack. */
-  static DirectoryLock lock(Path directory) {
+  private static DirectoryLock lock(Path directory) {
     try {
       return DirectoryLock.take(directory);
     } catch (StandaloneException e) {

@@ -16,7 +16,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.Function;
 
 /** Injects faults into a stack, verifies that each took effect, and heals them. */
 public final class Nemesis {
@@ -27,7 +26,7 @@ public final class Nemesis {
    */
   private static final Duration HEAL_TIMEOUT = Duration.ofMinutes(7);
 
-  private final Function<Fault, FaultInjector> injectors;
+  private final InjectorFactory injectors;
   private final HistoryLog history;
 
   /**
@@ -36,11 +35,7 @@ public final class Nemesis {
    * @param losses called for each fault that destroyed data, once the recovery has ended
    */
   public Nemesis(ChaosStack stack, HistoryLog history, Consumer<DataLoss> losses) {
-    this(new InjectorFactory(stack, history, losses)::create, history);
-  }
-
-  Nemesis(Function<Fault, FaultInjector> injectors, HistoryLog history) {
-    this.injectors = injectors;
+    this.injectors = new InjectorFactory(stack, history, losses);
     this.history = history;
   }
 
@@ -128,7 +123,7 @@ public final class Nemesis {
 
     private void inject() throws FaultHadNoEffectException, IOException, InterruptedException {
       history.fault(Map.of("fault", fault.kind().label(), "start", startedAt.toEpochMilli()));
-      injector = injectors.apply(fault);
+      injector = injectors.create(fault);
       evidence.add(injector.inject());
       injectedAt = Instant.now();
       if (!(injector instanceof FaultInjector.OneShot)) {

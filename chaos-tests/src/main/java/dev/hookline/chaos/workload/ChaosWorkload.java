@@ -62,7 +62,7 @@ public final class ChaosWorkload implements Supplier<ScheduledDelivery> {
    * The sequence number of the only oversized delivery. There is just one, because sending it costs
    * a second of CPU.
    */
-  static final int TOO_LARGE_NUMBER = 100;
+  private static final int TOO_LARGE_NUMBER = 100;
 
   /** The percentage of deliveries whose first attempt is made only after the last fault. */
   private static final int DEFERRED_PERCENT = 2;

@@ -2,7 +2,6 @@ package dev.hookline.testsupport.container;
 
 import dev.hookline.standalone.servers.Server;
 import dev.hookline.standalone.servers.ServerType;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -18,7 +17,6 @@ import org.testcontainers.utility.ImageNameSubstitutor;
  * started on first use. Testcontainers removes them after the end of the JVM.
  */
 public final class Containers {
-  private static final DockerCli DOCKER = new DockerCli("docker", Duration.ofMinutes(3));
   private static final Map<ServerType, Optional<String>> UNAVAILABLE_REASONS =
       new EnumMap<>(ServerType.class);
   private static final Map<ServerType, Server> RUNNING = new EnumMap<>(ServerType.class);
@@ -36,7 +34,8 @@ public final class Containers {
   private static Optional<String> prepare(ServerType type) {
     List<String> images = new ArrayList<>(helperImages());
     images.add(ContainerImages.of(type));
-    Optional<String> error = DOCKER.prepare(images.stream().map(Containers::withRegistry).toList());
+    Optional<String> error =
+        DockerCli.prepare(images.stream().map(Containers::withRegistry).toList());
     if (error.isEmpty() && !DockerClientFactory.instance().isDockerAvailable()) {
       return Optional.of("Testcontainers does not find the Docker engine; set DOCKER_HOST");
     }

@@ -14,18 +14,13 @@ import java.util.stream.Stream;
  */
 final class DockerCli {
 
-  private final String executable;
-
   /** The timeout of each {@code docker} command, including a pull. */
-  private final Duration timeout;
+  private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
-  DockerCli(String executable, Duration timeout) {
-    this.executable = executable;
-    this.timeout = timeout;
-  }
+  private DockerCli() {}
 
   /** Pulls the missing images. Returns the first error, or empty if all images are ready to run. */
-  Optional<String> prepare(List<String> images) {
+  static Optional<String> prepare(List<String> images) {
     Optional<String> error = run("version");
     for (String image : images) {
       if (error.isEmpty() && run("image", "inspect", image).isPresent()) {
@@ -36,11 +31,11 @@ final class DockerCli {
   }
 
   /** Runs one {@code docker} command, and returns its error message, or empty if it succeeded. */
-  private Optional<String> run(String... arguments) {
-    List<String> command = Stream.concat(Stream.of(executable), Stream.of(arguments)).toList();
+  private static Optional<String> run(String... arguments) {
+    List<String> command = Stream.concat(Stream.of("docker"), Stream.of(arguments)).toList();
     try {
       CommandOutput output =
-          CommandOutput.of(Path.of(System.getProperty("java.io.tmpdir")), timeout, command);
+          CommandOutput.of(Path.of(System.getProperty("java.io.tmpdir")), TIMEOUT, command);
       return output.exitCode() == 0
           ? Optional.empty()
           : Optional.of("`" + String.join(" ", command) + "` failed: " + output.lastLine());

@@ -62,7 +62,7 @@ public final class ServersExtension implements BeforeAllCallback {
    * Throws if the class is named like a unit test, which Surefire would run, because unit tests
    * must not start servers.
    */
-  static void requireIntegrationTest(Class<?> testClass) {
+  private static void requireIntegrationTest(Class<?> testClass) {
     String name = testClass.getNestHost().getSimpleName();
     if (name.matches("Test.*|.*Test(s|Case)?")) {
       throw new IllegalStateException(

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Combines {@link Sender#NDJSON} requests to the same path into one request, with their bodies in
@@ -19,21 +20,17 @@ import java.util.concurrent.Executor;
  */
 final class BatchingClient {
 
+  /** A batch collects requests for a second before it is sent. */
+  private static final Executor AFTER_LINGER =
+      CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS);
+
   private record Batch(List<byte[]> elements, CompletableFuture<DeliveryResponse> response) {}
 
   private final WebhookClient client;
-  private final Executor afterLinger;
   private final Map<String, Batch> openBatches = new HashMap<>();
 
-  /**
-   * Creates a client.
-   *
-   * @param afterLinger an executor that runs tasks after a delay; a batch collects requests for
-   *     that long before it is sent
-   */
-  BatchingClient(WebhookClient client, Executor afterLinger) {
+  BatchingClient(WebhookClient client) {
     this.client = client;
-    this.afterLinger = afterLinger;
   }
 
   CompletableFuture<DeliveryResponse> send(Request request) {
@@ -50,7 +47,7 @@ final class BatchingClient {
   private Batch open(Request first) {
     return new Batch(
         new ArrayList<>(),
-        CompletableFuture.supplyAsync(() -> close(first), afterLinger).thenCompose(client::send));
+        CompletableFuture.supplyAsync(() -> close(first), AFTER_LINGER).thenCompose(client::send));
   }
 
   private synchronized Request close(Request first) {

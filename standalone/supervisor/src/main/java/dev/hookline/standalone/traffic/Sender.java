@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -32,9 +31,6 @@ public final class Sender implements AutoCloseable {
    */
   public static final String NDJSON = "application/x-ndjson";
 
-  private static final Executor AFTER_LINGER =
-      CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS);
-
   /** The maximum number of attempts per delivery, which amounts to about 6 minutes of retries. */
   private static final int MAX_ATTEMPTS = 160;
 
@@ -51,31 +47,18 @@ public final class Sender implements AutoCloseable {
 
   private final List<BatchingClient> gateways;
   private final HistoryLog log;
-  private final Duration timeout;
   private final Map<String, AtomicInteger> attemptCounts = new ConcurrentHashMap<>();
   private final AtomicInteger inFlight = new AtomicInteger();
   private volatile IntPredicate inRotation = gateway -> true;
   private volatile boolean closed;
 
   public Sender(List<URI> gateways, HistoryLog log) {
-    this(gateways, log, WebhookClient.GITHUB_TIMEOUT);
-  }
-
-  /**
-   * Creates a sender with a custom timeout instead of GitHub's.
-   *
-   * @param timeout how long an attempt waits for its response
-   */
-  Sender(List<URI> gateways, HistoryLog log, Duration timeout) {
     if (gateways.isEmpty()) {
       throw new IllegalArgumentException("a sender needs at least one gateway");
     }
     this.gateways =
-        gateways.stream()
-            .map(uri -> new BatchingClient(new WebhookClient(uri, timeout), AFTER_LINGER))
-            .toList();
+        gateways.stream().map(uri -> new BatchingClient(new WebhookClient(uri))).toList();
     this.log = log;
-    this.timeout = timeout;
   }
 
   /**
@@ -169,7 +152,7 @@ public final class Sender implements AutoCloseable {
   @Override
   public void close() {
     closed = true;
-    Polling.await("the last attempts to end", timeout.plus(RECORDING_TIMEOUT))
+    Polling.await("the last attempts to end", WebhookClient.GITHUB_TIMEOUT.plus(RECORDING_TIMEOUT))
         .until(() -> inFlight.get() == 0);
   }
 }
