@@ -1,7 +1,7 @@
 package dev.hookline.bench;
 
 import dev.hookline.bench.gateway.GatewayBench;
-import dev.hookline.bench.job.PipelineBench;
+import dev.hookline.bench.job.LargeStateBench;
 import dev.hookline.bench.sink.SinkBench;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;
@@ -19,7 +19,7 @@ import picocli.CommandLine.Command;
       EndToEndBench.class,
       FreshnessBench.class,
       GatewayBench.class,
-      PipelineBench.class,
+      LargeStateBench.class,
       SinkBench.class,
       SustainedBench.class
     })

@@ -1,7 +1,6 @@
 package dev.hookline.bench.sink;
 
 import dev.hookline.bench.rows.BlockSealer;
-import dev.hookline.bench.rows.ExampleRows;
 import dev.hookline.sink.clickhouse.internal.block.SealedBlock;
 import dev.hookline.sink.clickhouse.internal.settings.BlockLimits;
 import java.io.IOException;

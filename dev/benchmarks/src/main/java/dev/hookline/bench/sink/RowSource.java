@@ -1,6 +1,5 @@
 package dev.hookline.bench.sink;
 
-import dev.hookline.bench.rows.ExampleRows;
 import dev.hookline.provider.NormalizedEvent;
 import java.util.concurrent.atomic.LongAdder;
 import org.apache.flink.api.common.eventtime.WatermarkStrategy;

@@ -52,7 +52,7 @@ import picocli.CommandLine.Option;
     name = "pipeline",
     description =
         "Drain a backlog with (a) the sink alone, (b) the whole job and (c) the job without ClickHouse. Then fail over, and audit.")
-public final class PipelineBench extends Benchmark {
+public final class LargeStateBench extends Benchmark {
   private static final Path SETTINGS = ROOT.resolve("conf/job.yaml");
   private static final int BODY_BYTES = 8_500;
   private static final int SECONDS_AFTER_FAILOVER = 30;
@@ -125,9 +125,9 @@ public final class PipelineBench extends Benchmark {
   private void drainWithLittleMemory() {
     int more = events / 3;
     append(more, any -> DeliveryFactory.smallRecord());
-    String variant = "the same in " + PartialJobs.LITTLE_MEMORY;
+    String variant = "the same in " + LargeStateJob.LITTLE_MEMORY;
     progress(variant);
-    try (FlinkCluster flink = start(partialJob(PartialJobs.WITH_LITTLE_MEMORY, identities))) {
+    try (FlinkCluster flink = start(partialJob(LargeStateJob.WITH_LITTLE_MEMORY, identities))) {
       CountSample warm = await(flink, sample -> sample.count() >= events + more * 0.3);
       CountSample end =
           await(
@@ -151,7 +151,7 @@ public final class PipelineBench extends Benchmark {
     String variant = "%,d identities".formatted(count);
     progress("filling the state with " + variant);
     Instant started = Instant.now();
-    try (FlinkCluster flink = start(partialJob(PartialJobs.WITH_STATE, count))) {
+    try (FlinkCluster flink = start(partialJob(LargeStateJob.WITH_STATE, count))) {
       report.add(variant + ": bootstrap, s", secondsUntilCheckpoint(flink, started));
       double rate = drain(variant, flink);
       await(flink, sample -> sample.count() == events);
@@ -183,12 +183,12 @@ public final class PipelineBench extends Benchmark {
     deliveries = DeliveryFactory.averaging(BODY_BYTES);
     report.add("bodies, bytes", deliveries.averageBytes());
     append(events, deliveries::record);
-    try (FlinkCluster flink = start(partialJob(PartialJobs.WITHOUT_CLICKHOUSE, 0))) {
+    try (FlinkCluster flink = start(partialJob(LargeStateJob.WITHOUT_CLICKHOUSE, 0))) {
       drain("(c) job without ClickHouse", flink);
     }
     reset();
     double sinkRate;
-    try (FlinkCluster flink = start(partialJob(PartialJobs.UNPARSED, 0))) {
+    try (FlinkCluster flink = start(partialJob(LargeStateJob.UNPARSED, 0))) {
       sinkRate = drain("(a) sink alone", flink);
     }
     reset();
@@ -367,15 +367,19 @@ public final class PipelineBench extends Benchmark {
     return Settings.of(Installation.class, settings);
   }
 
-  /** Returns one of the {@link PartialJobs}, whose class path includes the real job's jar. */
+  /** Returns one of the {@link LargeStateJob}, whose class path includes the real job's jar. */
   private static FlinkJob partialJob(String name, int identities) {
     Path benchmarksJar =
         Path.of(
             URI.create(
-                PartialJobs.class.getProtectionDomain().getCodeSource().getLocation().toString()));
+                LargeStateJob.class
+                    .getProtectionDomain()
+                    .getCodeSource()
+                    .getLocation()
+                    .toString()));
     return new FlinkJob(
         List.of(DIST.resolve("job/flink-jobs.jar"), benchmarksJar),
-        PartialJobs.class.getName(),
+        LargeStateJob.class.getName(),
         List.of(name, SETTINGS.toString(), Integer.toString(identities)),
         Map.of(),
         1);

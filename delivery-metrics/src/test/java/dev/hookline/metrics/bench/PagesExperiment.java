@@ -38,7 +38,7 @@ import picocli.CommandLine.Option;
       "Loads two years of data for 480 people and 200 repositories, then a monorepo",
       "and a second organisation."
     })
-public final class AnalyticsBench extends Benchmark {
+public final class PagesExperiment extends Benchmark {
   private static final int SERVICES = 50;
 
   private static final int DEPLOYMENTS = 11;

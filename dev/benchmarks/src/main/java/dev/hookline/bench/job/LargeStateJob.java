@@ -40,7 +40,7 @@ import org.apache.flink.util.function.ThrowingConsumer;
  * The main class of the benchmark's variants of the Flink job, which leave out parts of the
  * pipeline or start with generated state. It runs in the JobManager.
  */
-public final class PartialJobs {
+public final class LargeStateJob {
   static final String UNPARSED = "unparsed";
   static final String WITHOUT_CLICKHOUSE = "without-clickhouse";
 
@@ -50,7 +50,7 @@ public final class PartialJobs {
   /** RocksDB's memory per slot in the {@link #WITH_LITTLE_MEMORY} job. */
   static final String LITTLE_MEMORY = "32mb";
 
-  private PartialJobs() {}
+  private LargeStateJob() {}
 
   /**
    * Runs one variant of the job. The arguments are the variant's name, the job's settings file, and

@@ -1,4 +1,4 @@
-package dev.hookline.bench.rows;
+package dev.hookline.bench.sink;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
