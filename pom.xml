@@ -126,7 +126,6 @@
       <dependency><groupId>dev.hookline</groupId><artifactId>chaos-tests</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>simulator</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>test-support</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hookline</groupId><artifactId>benchmarks</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>common</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>clickhouse-schema</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>user-tables</artifactId><version>${project.version}</version><type>test-jar</type></dependency>

@@ -32,7 +32,7 @@
     <dependency><groupId>dev.hookline</groupId><artifactId>standalone-supervisor</artifactId><scope>test</scope><type>test-jar</type></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>chaos-tests</artifactId><scope>test</scope><type>test-jar</type></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>chaos-tests</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>dev.hookline</groupId><artifactId>benchmarks</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>com.clickhouse</groupId><artifactId>clickhouse-jdbc</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.seleniumhq.selenium</groupId><artifactId>selenium-chrome-driver</artifactId><scope>test</scope></dependency>
   </dependencies>
 

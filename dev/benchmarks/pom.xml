@@ -9,7 +9,7 @@
   </parent>
 
   <artifactId>benchmarks</artifactId>
-  <description>Benchmarks, each with a baseline in the same run.</description>
+  <description>The benchmarks of ./hookline bench.</description>
 
   <properties>
     <hookline.lib>bench</hookline.lib>
@@ -19,7 +19,6 @@
     <dependency><groupId>dev.hookline</groupId><artifactId>standalone-supervisor</artifactId></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>sink-clickhouse</artifactId></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>flink-jobs</artifactId></dependency>
-    <dependency><groupId>com.clickhouse</groupId><artifactId>client-v2</artifactId></dependency>
     <dependency><groupId>com.clickhouse</groupId><artifactId>clickhouse-jdbc</artifactId></dependency>
     <dependency><groupId>org.apache.flink</groupId><artifactId>flink-streaming-java</artifactId></dependency>
     <dependency><groupId>org.apache.flink</groupId><artifactId>flink-clients</artifactId></dependency>

@@ -22,8 +22,7 @@ final class ObjectReader {
 
   /**
    * The estimated heap size of one object, including the data that the delivery rules derive from
-   * it, as measured with a class histogram in {@code hookline bench analytics}. Strings are counted
-   * separately.
+   * it, as measured with a class histogram of the worker. Strings are counted separately.
    */
   private static final int OBJECT_BYTES = 500;
 

@@ -98,11 +98,6 @@ public final class Audit {
     this.progress = progress;
   }
 
-  /** Audits the job's tables, but not the users' or the application's, so it needs no worker. */
-  public AuditReport runOnEvents() throws InterruptedException {
-    return auditEvents(new WaitBudget(timeout, sleeper)).report();
-  }
-
   /** Like {@link #run(Consumer)}, for a caller that needs only the final report. */
   public AuditReport run() throws InterruptedException {
     return run(events -> {});

@@ -1,22 +1,20 @@
 package dev.hookline.metrics.bench;
 
-import dev.hookline.bench.WebhookSender;
-import dev.hookline.bench.rows.BlockSealer;
-import dev.hookline.bench.sink.BareInserter;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
-import dev.hookline.jobs.rows.EventRows;
+import dev.hookline.contract.EventIdentity;
 import dev.hookline.model.ObjectTypes;
+import dev.hookline.provider.EventLoader;
 import dev.hookline.simulator.acme.OrganisationHistory;
-import dev.hookline.sink.clickhouse.internal.block.SealedBlock;
-import dev.hookline.sink.clickhouse.internal.settings.BlockLimits;
-import java.io.IOException;
+import dev.hookline.simulator.organisation.Webhook;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
 import java.util.StringJoiner;
+import java.util.function.Consumer;
 
 /**
  * Generates and stores two years of an organisation's history. The simulator produces the history
@@ -25,8 +23,8 @@ import java.util.StringJoiner;
  */
 final class GeneratedHistory {
 
-  static final String ORG = WebhookSender.ORG;
-  static final Duration SPAN = Duration.ofDays(730);
+  static final String ORG = "acme";
+  private static final Duration SPAN = Duration.ofDays(730);
 
   /** The end of the history. It is fixed, so that each run generates the same events. */
   static final Instant END = Instant.parse("2026-03-01T00:00:00Z");
@@ -52,7 +50,7 @@ final class GeneratedHistory {
   private static final int JOBS_PER_BUILD = 6;
 
   private static final String SEED_PREFIX = "seed_";
-  private static final BlockLimits BLOCK_LIMITS = BlockLimits.of(10_000, 32_000_000);
+  private static final int CHARACTERS_PER_INSERT = 16_000_000;
   private static final Set<String> NAME_COLUMNS =
       Set.of(
           "event_id",
@@ -78,41 +76,40 @@ final class GeneratedHistory {
   }
 
   /** Stores the events and the objects of {@link #ORG}. */
-  void load(long approximateEvents, BareInserter events) throws IOException, InterruptedException {
+  void load(long approximateEvents) {
     long copies = Math.max(MIN_COPIES, (approximateEvents - 1) / MAX_SEED_EVENTS + 1);
-    List<String> tables = new ArrayList<>(List.of(EventRows.TABLE));
+    List<String> tables = new ArrayList<>(List.of("normalized_events"));
     ObjectTypes.all().forEach(type -> tables.add(type.table()));
     for (String table : tables) {
       writer.execute(Sql.of("CREATE TABLE %s%2$s AS %2$s".formatted(SEED_PREFIX, table)));
     }
-    insertSeed(approximateEvents / copies, events);
-    tables.forEach(table -> copy(table, ORG, copies));
+    insertSeed(approximateEvents / copies);
+    tables.forEach(table -> copy(table, copies));
   }
 
-  /**
-   * Stores the objects of the simulated history {@code copies} times for another organisation.
-   * {@link #load} must have run first.
-   */
-  void importObjects(String org, int copies) {
-    ObjectTypes.all().forEach(type -> copy(type.table(), org, copies));
-  }
-
-  private void insertSeed(long count, BareInserter events)
-      throws IOException, InterruptedException {
+  private void insertSeed(long count) {
     OrganisationHistory history =
         new OrganisationHistory(1, END)
             .span(SPAN)
             .size(SEED_PEOPLE, SEED_REPOSITORIES)
             .events(count, JOBS_PER_BUILD);
-    try (ObjectInserter objects = new ObjectInserter(writer, ORG, SEED_PREFIX)) {
-      BlockSealer blocks = new BlockSealer(history.webhooks().map(objects::add), BLOCK_LIMITS);
-      for (SealedBlock block = blocks.next(); block != null; block = blocks.next()) {
-        events.insert(SEED_PREFIX + EventRows.TABLE, block.token().toString(), block.frame());
+    EventLoader rows = new EventLoader();
+    Consumer<String> intoSeed =
+        insert -> writer.text(insert.replaceFirst("INSERT INTO ", "$0" + SEED_PREFIX), "TSV");
+    for (Iterator<Webhook> webhooks = history.webhooks().iterator(); webhooks.hasNext(); ) {
+      Webhook webhook = webhooks.next();
+      EventIdentity identity = new EventIdentity(ORG, webhook.source(), webhook.deliveryId());
+      rows.add(
+          EventLoader.normalize(
+              identity, webhook.eventType(), webhook.body(), webhook.at().plusSeconds(1)));
+      if (rows.length() > CHARACTERS_PER_INSERT) {
+        rows.flush(intoSeed);
       }
     }
+    rows.flush(intoSeed);
   }
 
-  private void copy(String table, String org, long copies) {
+  private void copy(String table, long copies) {
     record Column(String name, String type) {}
     StringJoiner values = new StringJoiner(", ");
     for (Column column : writer.list(COLUMNS.bind("table", table), Column.class)) {
@@ -126,7 +123,7 @@ final class GeneratedHistory {
         SELECT ${values} FROM ${seed}${table} FINAL ARRAY JOIN range({first:UInt32}, {end:UInt32}) AS copy
         SETTINGS max_block_size = 16000, min_insert_block_size_rows = 400000, max_threads = 1""";
     Sql ofSeed = Sql.of(insert).with("seed", SEED_PREFIX).with("values", values.toString());
-    Sql statement = ofSeed.with("table", table).bind("org", org).bind("copies", copies);
+    Sql statement = ofSeed.with("table", table).bind("copies", copies);
     for (long first = 0; first < copies; first += COPIES_PER_STATEMENT) {
       long end = Math.min(copies, first + COPIES_PER_STATEMENT);
       writer.execute(statement.bind("first", first).bind("end", end));
@@ -148,7 +145,6 @@ final class GeneratedHistory {
       return "if(%1$s = '' OR has(bots, %1$s), %1$s, concat(%1$s, suffix))".formatted(column);
     }
     return switch (column) {
-      case "org" -> "{org:String}";
       case "issue_key" -> "replaceOne(issue_key, '-', concat(suffix, '-'))";
       case "issue_keys" -> "arrayMap(key -> replaceOne(key, '-', concat(suffix, '-')), issue_keys)";
       case "ingest_block" -> "reinterpretAsUUID(sipHash128({first:UInt32}, blockNumber()))";

@@ -1,11 +1,9 @@
 package dev.hookline.bench;
 
-import dev.hookline.bench.gateway.GatewayBench;
 import dev.hookline.bench.job.LargeStateBench;
 import dev.hookline.bench.sink.SinkBench;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;
-import java.util.ServiceLoader;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
@@ -17,9 +15,8 @@ import picocli.CommandLine.Command;
     synopsisSubcommandLabel = "COMMAND",
     subcommands = {
       EndToEndBench.class,
-      FreshnessBench.class,
-      GatewayBench.class,
       LargeStateBench.class,
+      QueriesBench.class,
       SinkBench.class,
       SustainedBench.class
     })
@@ -29,7 +26,6 @@ public final class BenchMain {
 
   public static void main(String[] arguments) {
     CommandLine commandLine = new CommandLine(new BenchMain());
-    ServiceLoader.load(Benchmark.class).forEach(commandLine::addSubcommand);
     commandLine.setExecutionExceptionHandler(
         (failure, command, parsed) -> {
           command.getErr().println("hookline bench: " + failure.getMessage());

@@ -1,13 +1,9 @@
 package dev.hookline.bench;
 
-import static java.nio.file.StandardOpenOption.APPEND;
-import static java.nio.file.StandardOpenOption.CREATE;
-
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hookline.cli.CliContext;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;
-import dev.hookline.config.DurableFile;
 import dev.hookline.standalone.servers.DataDirectory;
 import dev.hookline.standalone.servers.FileTree;
 import dev.hookline.standalone.servers.ServerType;
@@ -16,8 +12,6 @@ import dev.hookline.standalone.supervisor.Supervisor;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -27,8 +21,7 @@ import picocli.CommandLine.Spec;
 
 /**
  * The base class of the {@code hookline bench} subcommands. A benchmark starts real processes in an
- * empty data directory, and deletes the servers' data afterwards but keeps their logs. An
- * application registers its own subclasses through {@link java.util.ServiceLoader}.
+ * empty data directory, and deletes the servers' data afterwards but keeps their logs.
  */
 @Command(
     mixinStandardHelpOptions = true,
@@ -82,35 +75,16 @@ public abstract class Benchmark implements Callable<Integer> {
   }
 
   /**
-   * Starts the whole product, as {@code hookline up} does. {@code sync} sets whether Kafka and
-   * ClickHouse sync their writes to disk.
+   * Starts the whole product, as {@code hookline up} does, with the given gateway settings file.
    */
-  protected static Supervisor startStack(DataDirectory directory, boolean sync) {
-    return startStack(directory, ROOT.resolve("conf/demo.yaml"), sync);
-  }
-
-  /** Starts the whole product, with the given gateway settings file instead of conf/demo.yaml. */
-  protected static Supervisor startStack(
-      DataDirectory directory, Path gatewaySettings, boolean sync) {
+  protected static Supervisor startStack(DataDirectory directory, Path gatewaySettings) {
     CliContext context =
         new CliContext(System.getenv(), ROOT, DIST, directory.root(), System.err, System.err)
-            .with(StackSettings.SYNC, Boolean.toString(sync))
+            .with(StackSettings.SYNC, "true")
             .with(StackSettings.OPEN_CONSOLE, "true")
             // the memory goal, and the worker's heap in a container
             .withDefault("HOOKLINE_WORKER_HEAP", "1g");
     return Supervisor.start(context, gatewaySettings, context.terminal(false)).requireJob();
-  }
-
-  /** Reports how long the disk takes to append 4 kB to a file and to sync it. */
-  protected final void reportDiskSync(DataDirectory directory) throws IOException {
-    Path file = directory.root().resolve("synced");
-    List<Double> millis = new ArrayList<>();
-    for (int i = 0; i < 200; i++) {
-      long start = System.nanoTime();
-      DurableFile.sync(Files.write(file, new byte[4096], CREATE, APPEND));
-      millis.add(1000 * secondsSince(start));
-    }
-    report.add("one sync of the disk, median, ms", percentile(millis, 50));
   }
 
   /** Returns the resident memory of a running process in MiB. */
@@ -126,10 +100,5 @@ public abstract class Benchmark implements Callable<Integer> {
   /** Returns the seconds that have elapsed since the given {@link System#nanoTime} value. */
   public static double secondsSince(long startNanos) {
     return (System.nanoTime() - startNanos) / 1e9;
-  }
-
-  /** Returns the given percentile of the values, which must not be empty. */
-  public static double percentile(Collection<Double> values, int percent) {
-    return values.stream().sorted().toList().get(values.size() * percent / 100);
   }
 }

@@ -63,7 +63,7 @@ public record CpuTimes(Map<ManagedService, Long> nanosByService, Map<Path, Long>
   }
 
   /** Returns the CPU time that a running process has used, in nanoseconds. */
-  public static long nanos(long pid) {
+  static long nanos(long pid) {
     return ProcessHandle.of(pid)
         .flatMap(process -> process.info().totalCpuDuration())
         .orElseThrow(

@@ -71,7 +71,7 @@ public final class EndToEndBench extends Benchmark {
     }
     Files.writeString(
         conf.resolve("worker.yaml"), "audit: {interval: 10s}\n", StandardOpenOption.APPEND);
-    try (Supervisor stack = startStack(directory, settings, /* sync= */ true)) {
+    try (Supervisor stack = startStack(directory, settings)) {
       sender = new BackendSender(stack.installation());
       writer = stack.installation().requireWriter();
       kafkaData = directory.data(ServerType.KAFKA.label()).resolve("data");

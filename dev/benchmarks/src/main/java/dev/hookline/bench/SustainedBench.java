@@ -85,8 +85,7 @@ public final class SustainedBench extends Benchmark {
   protected void measure(DataDirectory directory) throws IOException, InterruptedException {
     requireAtLeast("--rate", rate, 10);
     requireAtLeast("--minutes", minutes, 1);
-    try (Supervisor stack =
-        startStack(directory, BackendSender.writeSettings(directory), /* sync= */ true)) {
+    try (Supervisor stack = startStack(directory, BackendSender.writeSettings(directory))) {
       ClickHouseClient client = stack.installation().migrationClient().orElseThrow();
       Path folder = Files.createDirectories(directory.data("tables"));
       Files.writeString(folder.resolve("payments.yaml"), TABLE);

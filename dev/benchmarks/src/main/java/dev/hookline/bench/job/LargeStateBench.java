@@ -1,22 +1,23 @@
 package dev.hookline.bench.job;
 
-import dev.hookline.audit.Audit;
-import dev.hookline.audit.AuditReport;
 import dev.hookline.bench.Benchmark;
 import dev.hookline.bench.CountSample;
 import dev.hookline.bench.CpuTimes;
-import dev.hookline.bench.DeliveryFactory;
+import dev.hookline.bench.SmallEventFactory;
 import dev.hookline.cli.installation.Installation;
 import dev.hookline.cli.installation.InstallationMigrator;
 import dev.hookline.clients.HooklineException;
-import dev.hookline.clients.Sleeper;
 import dev.hookline.clients.clickhouse.Sql;
-import dev.hookline.clients.flink.FlinkResult;
 import dev.hookline.clients.kafka.WebhookLog;
-import dev.hookline.clients.progress.JobBarrier;
 import dev.hookline.config.Settings;
-import dev.hookline.maintenance.rebuild.Rebuild;
-import dev.hookline.maintenance.rebuild.RebuildResult;
+import dev.hookline.contract.ContentHash;
+import dev.hookline.contract.ContentType;
+import dev.hookline.contract.EventIdentity;
+import dev.hookline.contract.Topics;
+import dev.hookline.contract.WebhookRecord;
+import dev.hookline.gateway.GatewayConfig;
+import dev.hookline.gateway.publish.KafkaEventPublisher;
+import dev.hookline.gateway.publish.PublishTimeouts;
 import dev.hookline.standalone.flink.FlinkCluster;
 import dev.hookline.standalone.flink.FlinkJob;
 import dev.hookline.standalone.servers.DataDirectory;
@@ -32,30 +33,29 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.IntFunction;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerConfig;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /**
- * Measures how fast the job works through a backlog, how it performs after a failover, and how fast
- * its result is audited.
+ * Measures how the size of the deduplication state affects the job's throughput and its restore.
  */
 @Command(
-    name = "pipeline",
+    name = "large-state",
     description =
-        "Drain a backlog with (a) the sink alone, (b) the whole job and (c) the job without ClickHouse. Then fail over, and audit.")
+        "Drain a backlog of small events with a million identities in the job's state, and with N.")
 public final class LargeStateBench extends Benchmark {
   private static final Path SETTINGS = ROOT.resolve("conf/job.yaml");
-  private static final int BODY_BYTES = 8_500;
-  private static final int SECONDS_AFTER_FAILOVER = 30;
 
   /**
    * The fraction of the backlog that only warms up the JVM. It is large because after 150,000
@@ -67,18 +67,12 @@ public final class LargeStateBench extends Benchmark {
       names = "--events",
       paramLabel = "N",
       description = "The number of events in the backlog. The first 60 %% warm up the JVM.")
-  private int events = 600_000;
+  private int events = 1_200_000;
 
-  @Option(
-      names = "--identities",
-      paramLabel = "N",
-      description =
-          "Measure the effect of state size instead: run the whole job on small events,"
-              + " with a million identities in its state, with N, and with N in little memory.")
-  private int identities;
+  @Option(names = "--identities", paramLabel = "N", description = "The size of the large state.")
+  private int identities = 50_000_000;
 
   private ServerGroup stack;
-  private DeliveryFactory deliveries;
   private Installation installation;
 
   /**
@@ -101,46 +95,12 @@ public final class LargeStateBench extends Benchmark {
       InstallationMigrator.apply(installation);
       try (WebhookLog log = new WebhookLog(installation.kafka())) {
         committedRecords = () -> log.committed().values().stream().mapToLong(Long::longValue).sum();
-        if (identities > 0) {
-          compareStates();
-        } else {
-          compare();
-        }
+        writeBacklog();
+        double small = drainWithState(1_000_000);
+        reset();
+        report.atLeast("large state / small state", drainWithState(identities) / small, 0.85);
       }
     }
-  }
-
-  private void compareStates() throws IOException {
-    append(events, any -> DeliveryFactory.smallRecord());
-    double small = drainWithState(1_000_000);
-    reset();
-    report.atLeast("large state / small state", drainWithState(identities) / small, 0.85);
-    drainWithLittleMemory();
-  }
-
-  /**
-   * Measures the job's throughput with {@code --identities} entries in its deduplication state,
-   * while RocksDB has far less memory than its Bloom filters need.
-   */
-  private void drainWithLittleMemory() {
-    int more = events / 3;
-    append(more, any -> DeliveryFactory.smallRecord());
-    String variant = "the same in " + LargeStateJob.LITTLE_MEMORY;
-    progress(variant);
-    try (FlinkCluster flink = start(partialJob(LargeStateJob.WITH_LITTLE_MEMORY, identities))) {
-      CountSample warm = await(flink, sample -> sample.count() >= events + more * 0.3);
-      CountSample end =
-          await(
-              flink,
-              sample -> sample.count() >= events + more * 0.8 || sample.secondsSince(warm) >= 30);
-      report.add(variant + ", events/s", end.perSecondSince(warm));
-      reportMemory(variant, flink);
-    }
-  }
-
-  private void reportMemory(String variant, FlinkCluster flink) {
-    report.add(
-        variant + ": TaskManager, MiB", (double) residentMib(flink.taskManagers().get(0).pid()));
   }
 
   /**
@@ -151,13 +111,14 @@ public final class LargeStateBench extends Benchmark {
     String variant = "%,d identities".formatted(count);
     progress("filling the state with " + variant);
     Instant started = Instant.now();
-    try (FlinkCluster flink = start(partialJob(LargeStateJob.WITH_STATE, count))) {
+    try (FlinkCluster flink = start(job(count))) {
       report.add(variant + ": bootstrap, s", secondsUntilCheckpoint(flink, started));
       double rate = drain(variant, flink);
       await(flink, sample -> sample.count() == events);
       long bytes = flink.rest().latestCheckpoint().value().orElseThrow().stateBytes();
       report.add(variant + ": state, bytes/identity", (double) bytes / (count + events));
-      reportMemory(variant, flink);
+      report.add(
+          variant + ": TaskManager, MiB", (double) residentMib(flink.taskManagers().get(0).pid()));
       flink.kill();
       Instant restarted = Instant.now();
       flink.restart();
@@ -177,63 +138,6 @@ public final class LargeStateBench extends Benchmark {
             () -> flink.rest().latestCheckpoint().value(),
             latest -> latest.filter(one -> one.triggeredAt().isAfter(start)).isPresent());
     return Duration.between(start, Instant.now()).toMillis() / 1e3;
-  }
-
-  private void compare() throws IOException, InterruptedException {
-    deliveries = DeliveryFactory.averaging(BODY_BYTES);
-    report.add("bodies, bytes", deliveries.averageBytes());
-    append(events, deliveries::record);
-    try (FlinkCluster flink = start(partialJob(LargeStateJob.WITHOUT_CLICKHOUSE, 0))) {
-      drain("(c) job without ClickHouse", flink);
-    }
-    reset();
-    double sinkRate;
-    try (FlinkCluster flink = start(partialJob(LargeStateJob.UNPARSED, 0))) {
-      sinkRate = drain("(a) sink alone", flink);
-    }
-    reset();
-    try (FlinkCluster flink = start(wholeJob())) {
-      double jobRate = drain("(b) whole job", flink);
-      report.atLeast("(b) / (a)", jobRate / sinkRate, 0.5);
-      if (sinkRate >= 15_000) {
-        report.atLeast("(b) where (a) allows 15,000, events/s", jobRate, 15_000);
-      }
-      failover(flink);
-      audit();
-      rebuild(jobRate);
-    }
-  }
-
-  /**
-   * Measures the speed of an audit, which also verifies that the job has lost or duplicated no
-   * event.
-   */
-  private void audit() throws InterruptedException {
-    progress("audit");
-    long start = System.nanoTime();
-    AuditReport audit =
-        new Audit(installation.connections(), Optional.empty(), Duration.ofMinutes(5), step -> {})
-            .runOnEvents();
-    double seconds = secondsSince(start);
-    if (!audit.passed()) {
-      throw HooklineException.error("the audit failed: " + audit.toJson());
-    }
-    long records = audit.offsets().size();
-    report.add("audit: exact, records", (double) records);
-    report.atLeast("audit, records/s", records / seconds, 12_000);
-  }
-
-  private void rebuild(double jobEventsPerSecond) throws InterruptedException {
-    progress("rebuild");
-    JobBarrier job =
-        JobBarrier.of(
-            installation.connections(), Duration.ofMinutes(5), Sleeper.SYSTEM, step -> {});
-    RebuildResult result = Rebuild.run(installation.requireWriter(), job, step -> {});
-    if (result.corrected() != 0) {
-      throw HooklineException.error("the rebuild disagrees with the job: " + result);
-    }
-    report.add("rebuild, events/s", (double) result.eventsPerSecond());
-    report.atLeast("rebuild / (b)", result.eventsPerSecond() / jobEventsPerSecond, 0.5);
   }
 
   /**
@@ -258,31 +162,6 @@ public final class LargeStateBench extends Benchmark {
     return end.perSecondSince(warm);
   }
 
-  /**
-   * Measures the worst case of a failover, in which all Flink processes are killed and so restart
-   * without JIT-compiled code.
-   */
-  private void failover(FlinkCluster flink) {
-    await(flink, sample -> sample.count() == events);
-    flink.kill();
-    append(events / 4, deliveries::record);
-    long totalEvents = events + events / 4L;
-    progress("(b) after a failover");
-    long restarted = System.nanoTime();
-    flink.restart();
-    FlinkResult.await(Duration.ofMinutes(3), flink.rest()::runningJob);
-    CountSample start = new CountSample(events, System.nanoTime());
-    report.add("(b) from the restart until the job runs, s", (start.nanos() - restarted) / 1e9);
-    CountSample later =
-        await(
-            flink,
-            sample ->
-                sample.count() >= totalEvents - events / 30
-                    || sample.secondsSince(start) >= SECONDS_AFTER_FAILOVER);
-    report.add("(b) first 30 s after a failover, events/s", later.perSecondSince(start));
-    await(flink, sample -> sample.count() == totalEvents);
-  }
-
   private CountSample await(FlinkCluster flink, Predicate<CountSample> condition) {
     CountSample sample = CountSample.await(committedRecords, condition);
     Optional<String> failure = flink.rest().latestFailure().value().map(latest -> latest.cause());
@@ -292,19 +171,41 @@ public final class LargeStateBench extends Benchmark {
     return sample;
   }
 
-  private void append(int count, IntFunction<ProducerRecord<byte[], byte[]>> records) {
-    progress("writing " + count + " records");
-    try (var producer = DeliveryFactory.producer(installation.kafka().bootstrapServers())) {
-      for (int number = 0; number < count; number++) {
+  /** Writes the backlog with the gateway's producer settings, but with longer timeouts. */
+  private void writeBacklog() {
+    progress("writing " + events + " records");
+    Map<String, String> kafka = Map.of("bootstrapServers", installation.kafka().bootstrapServers());
+    Map<String, Object> settings =
+        KafkaEventPublisher.settings(
+            Settings.of(GatewayConfig.Kafka.class, kafka),
+            PublishTimeouts.within(Duration.ofMinutes(2)));
+    settings.remove(ProducerConfig.MAX_BLOCK_MS_CONFIG);
+    try (var producer =
+        new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer())) {
+      for (int number = 0; number < events; number++) {
         // If a send fails, no job reaches the end of the backlog, and the benchmark fails.
-        var unused = producer.send(records.apply(number));
+        var unused =
+            producer.send(KafkaEventPublisher.kafkaRecord(Topics.WEBHOOK_EVENTS, newEvent()));
       }
     }
   }
 
-  private static FlinkJob wholeJob() {
-    return FlinkJob.of(DIST.resolve("job/flink-jobs.jar"))
-        .withArgs("--config", SETTINGS.toString());
+  private static WebhookRecord newEvent() {
+    String id = SmallEventFactory.id();
+    byte[] body = SmallEventFactory.body(id, 500);
+    Instant now = Instant.now().truncatedTo(ChronoUnit.MILLIS);
+    return new WebhookRecord(
+        new EventIdentity("acme", "custom-backend", id),
+        "",
+        "",
+        "paid",
+        ContentType.JSON,
+        now,
+        ContentHash.of(body),
+        body,
+        Optional.of(now),
+        /* retriesDiffer= */ false,
+        /* batchPosition= */ 0);
   }
 
   private FlinkCluster start(FlinkJob job) {
@@ -343,7 +244,7 @@ public final class LargeStateBench extends Benchmark {
   }
 
   /**
-   * Returns an {@code Installation} that describes the benchmark's servers, for the audit. No
+   * Returns an {@code Installation} that describes the benchmark's servers, for the migrations. No
    * gateway runs, so Flink's URL is used as a placeholder for the gateway's.
    */
   private Installation installation() {
@@ -367,8 +268,8 @@ public final class LargeStateBench extends Benchmark {
     return Settings.of(Installation.class, settings);
   }
 
-  /** Returns one of the {@link LargeStateJob}, whose class path includes the real job's jar. */
-  private static FlinkJob partialJob(String name, int identities) {
+  /** Returns the {@link LargeStateJob}, whose class path includes the real job's jar. */
+  private static FlinkJob job(int identities) {
     Path benchmarksJar =
         Path.of(
             URI.create(
@@ -380,7 +281,7 @@ public final class LargeStateBench extends Benchmark {
     return new FlinkJob(
         List.of(DIST.resolve("job/flink-jobs.jar"), benchmarksJar),
         LargeStateJob.class.getName(),
-        List.of(name, SETTINGS.toString(), Integer.toString(identities)),
+        List.of(SETTINGS.toString(), Integer.toString(identities)),
         Map.of(),
         1);
   }

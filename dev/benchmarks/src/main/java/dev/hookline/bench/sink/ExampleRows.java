@@ -22,10 +22,10 @@ import java.util.UUID;
  * <p>The rows are 1 ms apart within one month, so nearly all of them fall into one partition, as in
  * production. Rows whose payload has no time fall into the partition of 1970.
  */
-public final class ExampleRows {
+final class ExampleRows {
 
   /** The maximum number of rows. Rows are 1 ms apart, so this many still fit into one month. */
-  public static final long MAX_ROWS = 1_000_000_000;
+  static final long MAX_ROWS = 1_000_000_000;
 
   private static final Instant FIRST = Instant.parse("2026-03-01T00:00:00Z");
   private static final Duration DELAY = Duration.ofSeconds(1);
@@ -45,7 +45,7 @@ public final class ExampleRows {
   /**
    * Creates a generator from GitHub's example payloads, which it downloads if they are not cached.
    */
-  public static ExampleRows load() {
+  static ExampleRows load() {
     EventIdentity identity = new EventIdentity("acme", "github", "example");
     List<NormalizedEvent> events = new ArrayList<>();
     for (GitHubExample example : GitHubExampleReader.readAll()) {
@@ -56,13 +56,8 @@ public final class ExampleRows {
     return new ExampleRows(events);
   }
 
-  /** Returns the number of distinct bodies, which the rows cycle through. */
-  public int examples() {
-    return examples.length;
-  }
-
   /** Returns the row with this number, which must be below {@link #MAX_ROWS}. */
-  public NormalizedEvent row(long number) {
+  NormalizedEvent row(long number) {
     NormalizedEvent example = examples[(int) (number % examples.length)];
     String id = new UUID(number * SPREAD, number).toString();
     Instant time = FIRST.plusMillis(number);

@@ -5,7 +5,6 @@ import java.util.concurrent.atomic.LongAdder;
 import org.apache.flink.api.common.eventtime.WatermarkStrategy;
 import org.apache.flink.api.common.typeinfo.TypeInformation;
 import org.apache.flink.api.connector.source.SourceReaderContext;
-import org.apache.flink.api.connector.source.util.ratelimit.RateLimiterStrategy;
 import org.apache.flink.connector.datagen.source.DataGeneratorSource;
 import org.apache.flink.connector.datagen.source.GeneratorFunction;
 import org.apache.flink.streaming.api.datastream.DataStream;
@@ -24,16 +23,10 @@ final class RowSource implements GeneratorFunction<Long, NormalizedEvent> {
 
   private transient ExampleRows rows;
 
-  /** Adds the source to a job. A rate of 0 means no limit. */
-  static DataStream<NormalizedEvent> stream(StreamExecutionEnvironment env, long rowsPerSecond) {
+  static DataStream<NormalizedEvent> stream(StreamExecutionEnvironment env) {
     return env.fromSource(
         new DataGeneratorSource<>(
-            new RowSource(),
-            ExampleRows.MAX_ROWS,
-            rowsPerSecond == 0
-                ? RateLimiterStrategy.noOp()
-                : RateLimiterStrategy.perSecond((double) rowsPerSecond),
-            TypeInformation.of(NormalizedEvent.class)),
+            new RowSource(), ExampleRows.MAX_ROWS, TypeInformation.of(NormalizedEvent.class)),
         WatermarkStrategy.noWatermarks(),
         "rows");
   }

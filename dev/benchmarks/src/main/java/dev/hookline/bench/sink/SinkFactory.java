@@ -34,13 +34,22 @@ final class SinkFactory {
 
   private SinkFactory() {}
 
-  static Sink<NormalizedEvent> clickHouse(VariantTask task, DeliveryMode mode) {
+  static void addSink(VariantTask task, DataStream<NormalizedEvent> events) {
+    switch (task.variant()) {
+      case EXACTLY_ONCE_1S -> events.sinkTo(clickHouse(task, DeliveryMode.EXACTLY_ONCE));
+      case AT_LEAST_ONCE -> events.sinkTo(clickHouse(task, DeliveryMode.AT_LEAST_ONCE));
+      case SQL_1S -> insertWithSql(task, events);
+      case JDBC -> insertWithJdbc(task, events);
+    }
+  }
+
+  private static Sink<NormalizedEvent> clickHouse(VariantTask task, DeliveryMode mode) {
     return ClickHouseSink.<NormalizedEvent>builder()
         .endpoint(task.url())
         .user(VariantTask.USER)
         .password(task.password())
         .database(VariantTask.DATABASE)
-        .table(task.variant() == Variant.TWO_SHARDS_1S ? "bench_shards" : VariantTask.TABLE)
+        .table(VariantTask.TABLE)
         .schema(task.size().schema())
         .rowMapper(task.size()::write)
         .partitionedBy(EventRows.PARTITION_BY, EventRows::partition)
@@ -50,7 +59,7 @@ final class SinkFactory {
         .build();
   }
 
-  static void insertWithSql(VariantTask task, DataStream<NormalizedEvent> events) {
+  private static void insertWithSql(VariantTask task, DataStream<NormalizedEvent> events) {
     TableDescriptor target =
         TableDescriptor.forConnector("hookline-clickhouse")
             .option("url", task.url())
@@ -72,7 +81,7 @@ final class SinkFactory {
    * Adds Flink's JDBC sink to the stream. For {@link RowSize#SMALL}, each event is first mapped to
    * a row of six columns, because the JDBC sink would otherwise copy the whole event.
    */
-  static void insertWithJdbc(VariantTask task, DataStream<NormalizedEvent> events) {
+  private static void insertWithJdbc(VariantTask task, DataStream<NormalizedEvent> events) {
     if (task.size() == RowSize.LARGE) {
       events.sinkTo(jdbc(task, JdbcRow::fill));
       return;
