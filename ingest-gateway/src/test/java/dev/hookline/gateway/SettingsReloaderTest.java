@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.config.Secret;
 import dev.hookline.config.Settings;
-import dev.hookline.gateway.http.GatewayMetrics;
+import dev.hookline.gateway.claim.ClaimService;
+import dev.hookline.gateway.claim.ClaimTtls;
+import dev.hookline.gateway.claim.InMemoryIdempotencyStore;
 import dev.hookline.gateway.http.GatewayServer;
-import dev.hookline.gateway.idempotency.ClaimService;
-import dev.hookline.gateway.idempotency.ClaimTtls;
-import dev.hookline.gateway.idempotency.InMemoryIdempotencyStore;
+import dev.hookline.gateway.metrics.GatewayMetrics;
 import dev.hookline.gateway.publish.KafkaEventPublisher;
 import dev.hookline.gateway.publish.PublishTimeouts;
 import dev.hookline.gateway.testing.Admin;

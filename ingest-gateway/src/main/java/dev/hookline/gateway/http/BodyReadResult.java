@@ -1,5 +1,7 @@
 package dev.hookline.gateway.http;
 
+import dev.hookline.gateway.respond.WebhookResponse;
+
 /** The result of reading a body. */
 sealed interface BodyReadResult {
   /** The complete body, as received. */

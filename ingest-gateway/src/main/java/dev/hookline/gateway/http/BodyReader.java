@@ -1,7 +1,10 @@
 package dev.hookline.gateway.http;
 
 import dev.hookline.contract.Topics;
-import dev.hookline.gateway.http.InFlightLimiter.Permit;
+import dev.hookline.gateway.limit.InFlightLimiter;
+import dev.hookline.gateway.limit.InFlightLimiter.Permit;
+import dev.hookline.gateway.respond.Problem;
+import dev.hookline.gateway.respond.WebhookResponse;
 import jakarta.servlet.ReadListener;
 import jakarta.servlet.ServletInputStream;
 import jakarta.servlet.http.HttpServletRequest;

@@ -1,5 +1,6 @@
 package dev.hookline.gateway.http;
 
+import dev.hookline.gateway.metrics.GatewayMetrics;
 import java.io.IOException;
 import java.util.LinkedHashSet;
 import java.util.Set;

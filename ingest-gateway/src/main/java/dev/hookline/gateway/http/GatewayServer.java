@@ -2,8 +2,14 @@ package dev.hookline.gateway.http;
 
 import dev.hookline.contract.RecordLimit;
 import dev.hookline.gateway.GatewayConfig;
-import dev.hookline.gateway.idempotency.ClaimService;
+import dev.hookline.gateway.authenticate.DeliveryValidator;
+import dev.hookline.gateway.authenticate.OrganisationRegistry;
+import dev.hookline.gateway.claim.ClaimService;
+import dev.hookline.gateway.limit.InFlightLimiter;
+import dev.hookline.gateway.limit.MonthLimit;
+import dev.hookline.gateway.metrics.GatewayMetrics;
 import dev.hookline.gateway.publish.EventPublisher;
+import dev.hookline.gateway.respond.Problem;
 import dev.hookline.provider.Provider;
 import dev.hookline.provider.Providers;
 import dev.hookline.provider.api.ApiProvider;
@@ -200,7 +206,7 @@ public final class GatewayServer implements AutoCloseable {
     writers.shutdown();
   }
 
-  static Thread daemon(Runnable task, String name) {
+  public static Thread daemon(Runnable task, String name) {
     Thread thread = new Thread(task, name);
     thread.setDaemon(true);
     return thread;

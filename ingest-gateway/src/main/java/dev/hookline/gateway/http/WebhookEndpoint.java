@@ -2,7 +2,15 @@ package dev.hookline.gateway.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.hookline.gateway.http.InFlightLimiter.Permit;
+import dev.hookline.gateway.authenticate.DeliveryValidator;
+import dev.hookline.gateway.authenticate.HandshakeResponder;
+import dev.hookline.gateway.limit.Deadline;
+import dev.hookline.gateway.limit.InFlightLimiter;
+import dev.hookline.gateway.limit.InFlightLimiter.Permit;
+import dev.hookline.gateway.metrics.GatewayMetrics;
+import dev.hookline.gateway.respond.PendingResponse;
+import dev.hookline.gateway.respond.Problem;
+import dev.hookline.gateway.respond.WebhookResponse;
 import dev.hookline.provider.Delivery;
 import dev.hookline.provider.Provider;
 import dev.hookline.provider.RequestHeaders;
@@ -29,7 +37,7 @@ import org.slf4j.LoggerFactory;
  * The HTTP entry point for a delivery: checks the headers, reads the body within the size and time
  * limits, passes it to {@link WebhookHandler}, and writes the response.
  */
-final class WebhookEndpoint {
+public final class WebhookEndpoint {
 
   static final String PATH = "/webhooks/{source}/{org}";
 
@@ -37,7 +45,7 @@ final class WebhookEndpoint {
    * The challenge for HTTP Basic authentication. Some senders, such as Amazon SNS, send their
    * password only after they have received it.
    */
-  static final String BASIC = "Basic realm=\"hookline\"";
+  public static final String BASIC = "Basic realm=\"hookline\"";
 
   private static final Logger LOG = LoggerFactory.getLogger(WebhookEndpoint.class);
 
@@ -103,7 +111,7 @@ final class WebhookEndpoint {
     HandshakeResponder.answerProbe(context, validator, clock.instant());
   }
 
-  static RequestHeaders headers(Context context) {
+  public static RequestHeaders headers(Context context) {
     return new RequestHeaders() {
       @Override
       public Optional<String> first(String name) {
@@ -124,7 +132,7 @@ final class WebhookEndpoint {
    * contain one. For a malformed value the result is empty, because an exception would write the
    * token to the log.
    */
-  static Optional<String> queryParameter(Context context, String name) {
+  public static Optional<String> queryParameter(Context context, String name) {
     try {
       return Stream.ofNullable(context.queryString())
           .flatMap(query -> Stream.of(query.split("&")))

@@ -3,13 +3,29 @@ package dev.hookline.gateway.http;
 import dev.hookline.contract.ContentType;
 import dev.hookline.contract.RecordLimit;
 import dev.hookline.contract.WebhookRecord;
-import dev.hookline.gateway.http.BatchSplitter.Slice;
-import dev.hookline.gateway.idempotency.ClaimOutcome;
-import dev.hookline.gateway.idempotency.ClaimService;
-import dev.hookline.gateway.idempotency.ClaimService.Claim;
-import dev.hookline.gateway.idempotency.Transition;
+import dev.hookline.gateway.authenticate.DeliveryValidator;
+import dev.hookline.gateway.authenticate.HandshakeResponder;
+import dev.hookline.gateway.claim.ClaimOutcome;
+import dev.hookline.gateway.claim.ClaimService;
+import dev.hookline.gateway.claim.ClaimService.Claim;
+import dev.hookline.gateway.claim.Transition;
+import dev.hookline.gateway.limit.Deadline;
+import dev.hookline.gateway.limit.InFlightLimiter;
+import dev.hookline.gateway.limit.MonthLimit;
+import dev.hookline.gateway.metrics.GatewayMetrics;
+import dev.hookline.gateway.metrics.RecentFailures;
+import dev.hookline.gateway.parse.BatchSplitter;
+import dev.hookline.gateway.parse.BatchSplitter.Slice;
+import dev.hookline.gateway.parse.BodyDecoder;
+import dev.hookline.gateway.parse.Submission;
+import dev.hookline.gateway.parse.SubmissionFactory;
+import dev.hookline.gateway.publish.BatchWindow;
 import dev.hookline.gateway.publish.EventPublisher;
 import dev.hookline.gateway.publish.PublishOutcome;
+import dev.hookline.gateway.respond.PendingResponse;
+import dev.hookline.gateway.respond.Problem;
+import dev.hookline.gateway.respond.RefusedDeliveryException;
+import dev.hookline.gateway.respond.WebhookResponse;
 import dev.hookline.provider.Delivery;
 import dev.hookline.provider.Identification;
 import dev.hookline.provider.Identification.Identified;
@@ -29,7 +45,7 @@ import org.slf4j.LoggerFactory;
  * finished the previous one, so no step may block. A batch has a single claim, but one Kafka record
  * per element.
  */
-final class WebhookHandler {
+public final class WebhookHandler {
 
   private static final Logger LOG = LoggerFactory.getLogger(WebhookHandler.class);
 
@@ -45,7 +61,7 @@ final class WebhookHandler {
   private final MonthLimit months;
   private final BatchWindow batches = new BatchWindow();
 
-  WebhookHandler(
+  public WebhookHandler(
       DeliveryValidator validator,
       RecordLimit recordLimit,
       ClaimService claims,
@@ -62,7 +78,8 @@ final class WebhookHandler {
     this.metrics = metrics;
   }
 
-  PendingResponse handle(Delivery delivery, InFlightLimiter.Permit permit, Deadline deadline) {
+  public PendingResponse handle(
+      Delivery delivery, InFlightLimiter.Permit permit, Deadline deadline) {
     return validator
         .answerUnverifiedHandshake(delivery)
         .or(() -> validator.verify(delivery))

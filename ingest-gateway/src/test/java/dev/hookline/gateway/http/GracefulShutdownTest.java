@@ -5,9 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.hookline.gateway.GatewayConfig;
-import dev.hookline.gateway.idempotency.ClaimService;
-import dev.hookline.gateway.idempotency.ClaimTtls;
-import dev.hookline.gateway.idempotency.InMemoryIdempotencyStore;
+import dev.hookline.gateway.claim.ClaimService;
+import dev.hookline.gateway.claim.ClaimTtls;
+import dev.hookline.gateway.claim.InMemoryIdempotencyStore;
+import dev.hookline.gateway.metrics.GatewayMetrics;
 import dev.hookline.gateway.publish.KafkaEventPublisher;
 import dev.hookline.gateway.publish.PublishTimeouts;
 import dev.hookline.gateway.testing.Configs;

@@ -1,0 +1,222 @@
+package dev.hookline.gateway.claim;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.failsafe.CircuitBreaker;
+import dev.hookline.gateway.GatewayConfig;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import redis.clients.jedis.ConnectionPoolConfig;
+import redis.clients.jedis.DefaultJedisClientConfig;
+import redis.clients.jedis.DefaultRedisCredentials;
+import redis.clients.jedis.HostAndPort;
+import redis.clients.jedis.JedisClientConfig;
+import redis.clients.jedis.RedisClient;
+import redis.clients.jedis.params.SetParams;
+
+/**
+ * Stores claims in Redis, shared by any number of gateways. Each transition is one command or
+ * script, so it is atomic. After 5 consecutive failures or timeouts the circuit breaker opens for 1
+ * s.
+ */
+public final class RedisIdempotencyStore implements IdempotencyStore {
+
+  private static final Logger LOG = LoggerFactory.getLogger(RedisIdempotencyStore.class);
+
+  private static final String RELEASE = script("release.lua");
+
+  private static final String PENDING = "pending:";
+  private static final String DONE = "done:";
+
+  private static final int FAILURE_THRESHOLD = 5;
+  private static final Duration OPEN_DURATION = Duration.ofSeconds(1);
+
+  /**
+   * The maximum number of calls that may wait for Redis. When a stall of Redis ends, they all
+   * continue at once, so they must fit into the publisher's queue.
+   */
+  private static final int MAX_WAITING = 750;
+
+  private final String gatewayId = UUID.randomUUID() + "-";
+  private final AtomicLong attempts = new AtomicLong();
+  private final Semaphore waiting;
+  private final RedisBatcher batcher;
+  private final Duration commandTimeout;
+  private final String keyPrefix;
+  private final ClaimTtls ttls;
+  private final CircuitBreaker<Object> breaker;
+
+  /**
+   * Creates a store. This succeeds even if Redis is unreachable.
+   *
+   * @param maxRequests the gateway's limit on in-flight requests; at most three quarters of them
+   *     may wait for Redis, so that an unresponsive Redis cannot block them all
+   */
+  public RedisIdempotencyStore(
+      GatewayConfig.Redis redis, String keyPrefix, ClaimTtls ttls, int maxRequests) {
+    this.waiting = new Semaphore(Math.min(MAX_WAITING, maxRequests - maxRequests / 4));
+    this.commandTimeout = redis.timeout();
+    this.keyPrefix = keyPrefix;
+    this.ttls = ttls;
+    this.breaker =
+        CircuitBreaker.builder()
+            .withFailureThreshold(FAILURE_THRESHOLD)
+            .withDelay(OPEN_DURATION)
+            .withSuccessThreshold(1)
+            .onClose(event -> LOG.info("Redis is available again"))
+            .build();
+    URI url = redis.url();
+    ConnectionPoolConfig pool = new ConnectionPoolConfig();
+    pool.setMaxTotal(1);
+    pool.setMaxWait(commandTimeout);
+    this.batcher =
+        new RedisBatcher(
+            RedisClient.builder()
+                .hostAndPort(new HostAndPort(url.getHost(), url.getPort()))
+                .clientConfig(clientConfig(redis))
+                .poolConfig(pool)
+                .build());
+  }
+
+  /** Returns the client settings. The URL selects encryption and the database. */
+  static JedisClientConfig clientConfig(GatewayConfig.Redis redis) {
+    int millis = Math.toIntExact(redis.timeout().toMillis());
+    DefaultJedisClientConfig.Builder config =
+        DefaultJedisClientConfig.builder(redis.url())
+            .connectionTimeoutMillis(millis)
+            .socketTimeoutMillis(millis)
+            .clientName("hookline-gateway");
+    if (redis.password().isPresent()) {
+      config.credentials(
+          new DefaultRedisCredentials(redis.user().orElse(null), redis.password().get().reveal()));
+    }
+    return config.build();
+  }
+
+  /** Connects to Redis without claiming anything. Returns whether it responded in time. */
+  public boolean warmUp(Duration timeout) {
+    return call(pipeline -> pipeline.eval("return 1"), timeout, reply -> true, false).join();
+  }
+
+  @Override
+  public CompletableFuture<ClaimOutcome> claim(ClaimKey key) {
+    String owner = gatewayId + attempts.incrementAndGet();
+    SetParams ifFree = SetParams.setParams().nx().px(ttls.pending().toMillis());
+    // SET and GET are separate commands, because SET with both NX and GET needs Redis 7, and a
+    // script would cost several times as much.
+    return call(
+        pipeline -> {
+          pipeline.set(keyPrefix + key, PENDING + owner, ifFree);
+          return pipeline.get(keyPrefix + key);
+        },
+        commandTimeout,
+        state -> outcome(key, owner, state),
+        new ClaimOutcome.Unavailable());
+  }
+
+  @Override
+  public CompletableFuture<Transition> complete(ClaimKey key, String contentHash) {
+    SetParams ttl = SetParams.setParams().px(ttls.done().toMillis());
+    return call(
+        pipeline -> pipeline.set(keyPrefix + key, DONE + contentHash, ttl),
+        commandTimeout,
+        reply -> Transition.APPLIED,
+        Transition.UNAVAILABLE);
+  }
+
+  @Override
+  public CompletableFuture<Transition> release(ClaimKey key, ClaimOutcome.Acquired claim) {
+    return call(
+        pipeline -> pipeline.eval(RELEASE, List.of(keyPrefix + key), List.of(claim.owner())),
+        commandTimeout,
+        deleted -> Long.valueOf(1).equals(deleted) ? Transition.APPLIED : Transition.NOT_OWNER,
+        Transition.UNAVAILABLE);
+  }
+
+  @Override
+  public void close() {
+    batcher.close();
+  }
+
+  private static ClaimOutcome outcome(ClaimKey key, String owner, Object state) {
+    if (state == null) {
+      // Redis is full, or another attempt has just released the claim.
+      return new ClaimOutcome.Unavailable();
+    }
+    String text = state.toString();
+    if (text.equals(PENDING + owner)) {
+      return new ClaimOutcome.Acquired(owner);
+    }
+    if (text.startsWith(DONE)) {
+      return new ClaimOutcome.AlreadyPublished(text.substring(DONE.length()));
+    }
+    if (text.startsWith(PENDING)) {
+      return new ClaimOutcome.InFlight();
+    }
+    LOG.warn("{} has a value that is not a claim; the delivery is accepted", key);
+    return new ClaimOutcome.Unavailable();
+  }
+
+  private <T> CompletableFuture<T> call(
+      RedisBatcher.RedisCommand command,
+      Duration timeout,
+      Function<Object, T> parseReply,
+      T unavailable) {
+    if (!waiting.tryAcquire()) {
+      return CompletableFuture.completedFuture(unavailable);
+    }
+    if (!breaker.tryAcquirePermit()) {
+      waiting.release();
+      return CompletableFuture.completedFuture(unavailable);
+    }
+    return batcher
+        .send(command, timeout)
+        .handle(
+            (reply, error) -> {
+              waiting.release();
+              if (error != null) {
+                recordFailure(
+                    error instanceof TimeoutException
+                        ? "a call took more than " + timeout.toMillis() + " ms"
+                        : error.toString());
+                return unavailable;
+              }
+              breaker.recordSuccess();
+              return parseReply.apply(reply);
+            });
+  }
+
+  private void recordFailure(String reason) {
+    boolean wasClosed = breaker.isClosed();
+    breaker.recordFailure();
+    if (wasClosed && !breaker.isClosed()) {
+      LOG.warn(
+          "Redis is unavailable ({}); deliveries are accepted without claims, and the job drops"
+              + " duplicates",
+          reason);
+    } else {
+      LOG.debug("a Redis command failed: {}", reason);
+    }
+  }
+
+  private static String script(String name) {
+    try (InputStream in = RedisIdempotencyStore.class.getResourceAsStream(name)) {
+
+      return new String(in.readAllBytes(), UTF_8);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

@@ -1,0 +1,181 @@
+package dev.hookline.gateway.parse;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.core.JsonLocation;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
+import dev.hookline.contract.ContentType;
+import dev.hookline.contract.JsonBody;
+import dev.hookline.gateway.respond.Problem;
+import dev.hookline.gateway.respond.RefusedDeliveryException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+
+/**
+ * Finds the elements of a batch in a request body, without copying them. The methods recurse into
+ * nested values, which is safe because the JSON parser limits the nesting depth.
+ */
+public final class BatchSplitter {
+
+  static final int MAX_ELEMENTS = 10_000;
+
+  private static final byte[] BOM = "\uFEFF".getBytes(UTF_8);
+  private static final byte[] WRAPPER_START = "{\"value\":".getBytes(UTF_8);
+
+  private final byte[] body;
+  private final List<String> path;
+  private final JsonParser parser;
+  private final List<Slice> elements = new ArrayList<>();
+
+  /** The byte range of an element in the body. The end is exclusive. */
+  public record Slice(int start, int end) {
+
+    /** Copies the element. A payload must be an object, so any other value is wrapped in one. */
+    byte[] payload(byte[] body) {
+      if (body[start] == '{') {
+        return Arrays.copyOfRange(body, start, end);
+      }
+      ByteBuffer wrapped = ByteBuffer.allocate(WRAPPER_START.length + end - start + 1);
+      return wrapped.put(WRAPPER_START).put(body, start, end - start).put((byte) '}').array();
+    }
+  }
+
+  private BatchSplitter(byte[] body, String each, JsonParser parser) {
+    this.body = body;
+    this.path = each.equals(".") ? List.of() : List.of(each.split("\\."));
+    this.parser = parser;
+  }
+
+  /** Validates the whole body, and returns the elements at the path {@code each}. */
+  public static List<Slice> split(byte[] body, String each) throws RefusedDeliveryException {
+    // Windows tools may start a file with a byte order mark. Overwrite it with spaces instead of
+    // removing it, so that the byte offsets stay the same.
+    if (Arrays.equals(body, 0, Math.min(body.length, BOM.length), BOM, 0, BOM.length)) {
+      Arrays.fill(body, 0, BOM.length, (byte) ' ');
+    }
+    try (JsonParser parser = JsonBody.parser(ContentType.JSON, body)) {
+      return new BatchSplitter(body, each, parser).readBody();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /**
+   * Reads a body that is either one JSON array or a sequence of JSON objects. A bare number at the
+   * top level is refused, because an attacker could have moved its digits there from the signed
+   * timestamp without invalidating the signature.
+   */
+  private List<Slice> readBody() throws IOException, RefusedDeliveryException {
+    try {
+      JsonToken first = parser.nextToken();
+      if (first == JsonToken.START_ARRAY) {
+        readTopLevel();
+        parser.nextToken();
+      } else {
+        while (parser.hasToken(JsonToken.START_OBJECT)) {
+          readTopLevel();
+          parser.nextToken();
+        }
+      }
+      if (first == null || parser.hasCurrentToken()) {
+        throw malformed("expected one JSON array, or JSON objects on lines");
+      }
+      return elements;
+    } catch (StreamConstraintsException e) {
+      throw malformed(e.getOriginalMessage()); // safe to show: it only has sizes
+    } catch (JsonProcessingException e) {
+      throw malformed("not well-formed JSON");
+    }
+  }
+
+  /**
+   * Adds the elements that the path selects in a top-level JSON value. If the value does not
+   * contain the path, it is itself added as one element. Each item of a top-level array is treated
+   * as a top-level value.
+   */
+  private void readTopLevel() throws IOException, RefusedDeliveryException {
+    int start = tokenStart();
+    if (parser.hasToken(JsonToken.START_ARRAY)) {
+      while (parser.nextToken() != JsonToken.END_ARRAY) {
+        readTopLevel();
+      }
+    } else if (!follow(0)) {
+      add(start);
+    }
+  }
+
+  /**
+   * Adds the elements in the current value, which was reached by following the first {@code depth}
+   * names of the path. Returns whether the rest of the path exists in that value.
+   */
+  private boolean follow(int depth) throws IOException, RefusedDeliveryException {
+    boolean found = depth == path.size();
+    if (parser.hasToken(JsonToken.START_ARRAY)) {
+      while (parser.nextToken() != JsonToken.END_ARRAY) {
+        found |= follow(depth);
+      }
+    } else if (found) {
+      int start = tokenStart();
+      parser.skipChildren();
+      add(start);
+    } else if (parser.hasToken(JsonToken.START_OBJECT)) {
+      while (parser.nextToken() == JsonToken.FIELD_NAME) {
+        boolean isOnPath = parser.currentName().equals(path.get(depth));
+        if (parser.nextToken() != JsonToken.VALUE_NULL && isOnPath) {
+          found |= follow(depth + 1);
+        } else {
+          parser.skipChildren();
+        }
+      }
+    }
+    return found;
+  }
+
+  /** Adds the element that ends with the current token. */
+  private void add(int start) throws IOException, RefusedDeliveryException {
+    if (elements.size() == MAX_ELEMENTS) {
+      throw new RefusedDeliveryException(
+          Problem.TOO_LARGE,
+          "the batch has more than the limit of "
+              + MAX_ELEMENTS
+              + " elements; send smaller batches");
+    }
+    int end =
+        parser.hasToken(JsonToken.VALUE_STRING)
+            ? stringEnd()
+            : tokenStart() + parser.getTextLength();
+    elements.add(new Slice(start, end));
+  }
+
+  /**
+   * Finds the end of the current string by scanning the bytes, because asking the parser would
+   * allocate the whole string.
+   */
+  private int stringEnd() {
+    int end = tokenStart() + 1;
+    while (end < body.length && body[end] != '"') {
+      end += body[end] == '\\' ? 2 : 1;
+    }
+    return end + 1;
+  }
+
+  private int tokenStart() {
+    return (int) parser.currentTokenLocation().getByteOffset();
+  }
+
+  private RefusedDeliveryException malformed(String error) {
+    JsonLocation location = parser.currentLocation();
+    return new RefusedDeliveryException(
+        Problem.MALFORMED_BODY,
+        "line %d, near byte %d: %s; nothing is stored"
+            .formatted(
+                location.getLineNr(), Math.min(body.length, location.getByteOffset()), error));
+  }
+}

@@ -1,0 +1,190 @@
+package dev.hookline.gateway.metrics;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.hookline.config.Secret;
+import dev.hookline.gateway.GatewayConfig;
+import dev.hookline.gateway.claim.ClaimService;
+import dev.hookline.gateway.claim.ClaimTtls;
+import dev.hookline.gateway.claim.InMemoryIdempotencyStore;
+import dev.hookline.gateway.http.GatewayServer;
+import dev.hookline.gateway.publish.KafkaEventPublisher;
+import dev.hookline.gateway.publish.PublishTimeouts;
+import dev.hookline.gateway.respond.Problem;
+import dev.hookline.gateway.testing.Admin;
+import dev.hookline.gateway.testing.Configs;
+import dev.hookline.gateway.testing.ProviderClient;
+import dev.hookline.secrets.OrganisationConfig;
+import dev.hookline.secrets.WebhookSecret;
+import dev.hookline.testsupport.docs.Checkout;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** No request of these tests is accepted, so they need no Kafka. */
+class RefusalCounterTest {
+  private static final String NOW = "2026-03-01T10:00:00Z";
+  private static final String SIGNATURE = "X-Hub-Signature-256";
+
+  private final Clock clock = Clock.fixed(Instant.parse(NOW), ZoneOffset.UTC);
+  private final GatewayConfig config = Configs.inMemory("127.0.0.1:1");
+  private final KafkaEventPublisher publisher =
+      new KafkaEventPublisher(config.kafka(), PublishTimeouts.within(Duration.ofMinutes(1)));
+  private final GatewayMetrics metrics = new GatewayMetrics();
+  private final GatewayServer server =
+      new GatewayServer(
+          config,
+          new ClaimService(new InMemoryIdempotencyStore(clock, ClaimTtls.DEFAULT), Optional::empty),
+          publisher,
+          clock,
+          metrics);
+  private final int port = server.start();
+  private final ProviderClient sender = new ProviderClient(port);
+
+  @AfterEach
+  void stop() {
+    server.close();
+    publisher.close(Duration.ZERO);
+  }
+
+  @Test
+  void eachSourceAndReasonHasACountAndATime() {
+    push().without(SIGNATURE).send();
+    wronglySigned().send();
+    wronglySigned().send();
+    push().without("X-GitHub-Event").send();
+    for (int i = 0; i < 3; i++) {
+      sender.github("push", "no JSON").to("/webhooks/github/slow").send();
+    }
+
+    assertThat(entries())
+        .containsExactly(
+            "acme/github 401 signature-missing 1",
+            "acme/github 401 signature-mismatch 2",
+            "acme/github 400 unidentified 1",
+            "slow/github 400 malformed-body 2",
+            "slow/github 429 rate 1");
+    assertThat(refusals().findValuesAsText("last")).containsOnly(NOW);
+    String labels = "{org=\"acme\",reason=\"signature-mismatch\",source=\"github\"} ";
+    assertThat(metrics.scrape())
+        .contains("hookline_gateway_refusals_total" + labels + "2.0")
+        .contains("hookline_gateway_last_refusal_timestamp_seconds" + labels + "1.7723592E9");
+  }
+
+  @Test
+  void anOldTimestampIsToldFromAMissingSignature() {
+    configureOnly("acme", "gitlab");
+
+    push().to("/webhooks/gitlab/acme").send();
+    push()
+        .to("/webhooks/gitlab/acme")
+        .header("webhook-id", "1")
+        .header("webhook-timestamp", "1700000000")
+        .header("webhook-signature", "v1," + "A".repeat(43) + "=")
+        .send();
+
+    assertThat(entries())
+        .containsExactly(
+            "acme/gitlab 401 signature-missing 1", "acme/gitlab 401 signature-timestamp 1");
+  }
+
+  @Test
+  void allUnknownUrlsShareOneEntryAndAProbeIsNoRefusal() {
+    List.of("/webhooks/github/other", "/webhooks/jira/hub-only", "/webhooks/x/acme", "/hook")
+        .forEach(path -> push().to(path).send());
+    push().to("/webhooks/github/other").header("X-Gitea-Event", "push").send();
+    assertThat(new Admin(port).get("/").statusCode()).isEqualTo(404);
+
+    assertThat(entries()).containsExactly("/ 404 not-found 5");
+  }
+
+  @Test
+  void onlyAValidSignatureOfTheSameSourceEndsTheConsecutive401s() {
+    wronglySigned().send();
+    push().without(SIGNATURE).send();
+    wronglySigned().header("X-Gitea-Event", "push").send();
+    sender.jira("no JSON").send();
+    assertThat(refusals().at("/0/consecutive_401s").asInt()).isEqualTo(2);
+
+    sender.github("push", "no JSON").send();
+
+    assertThat(refusals().findValuesAsText("consecutive_401s")).containsOnly("0");
+  }
+
+  @Test
+  void aReloadRemovesOnlyTheEntriesOfRemovedSources() {
+    wronglySigned().send();
+    wronglySigned().to("/webhooks/github/hub-only").send();
+    push().to("/hook").send();
+
+    configureOnly("hub-only", "github");
+
+    assertThat(entries())
+        .containsExactly("hub-only/github 401 signature-mismatch 1", "/ 404 not-found 1");
+    assertThat(metrics.scrape()).doesNotContain("acme");
+
+    server.organisations().replace(config.organisations());
+    wronglySigned().send();
+    assertThat(entries()).contains("acme/github 401 signature-mismatch 1");
+    assertThat(refusals().findValuesAsText("consecutive_401s")).containsExactly("1", "0", "1");
+  }
+
+  @Test
+  void theWebPageAndTheDocsExplainEveryReason() throws IOException {
+    Path root = Checkout.root();
+    String page = Files.readString(root.resolve("console/src/main/resources/web/refusals.js"));
+    String docs = Files.readString(root.resolve("docs/operate/troubleshooting.md"));
+
+    // Another method than POST is no delivery.
+    for (Problem problem : EnumSet.complementOf(EnumSet.of(Problem.METHOD_NOT_ALLOWED))) {
+      assertThat(page).containsPattern("\n  \"?" + problem.label() + "\"?: \\[");
+      assertThat(docs).contains("`" + problem.label() + "`");
+    }
+  }
+
+  private void configureOnly(String org, String source) {
+    OrganisationConfig settings =
+        new OrganisationConfig(
+            Map.of(source, WebhookSecret.listOf(Configs.SECRET)), Optional.empty());
+    server.organisations().replace(Map.of(org, settings));
+  }
+
+  private ProviderClient.Request push() {
+    return sender.github("push", "{}");
+  }
+
+  private ProviderClient.Request wronglySigned() {
+    return push().signed(SIGNATURE, new Secret("another-secret"));
+  }
+
+  private JsonNode refusals() {
+    return server.organisations().describeRefusals();
+  }
+
+  private List<String> entries() {
+    List<String> entries = new ArrayList<>();
+    for (JsonNode entry : refusals()) {
+      entries.add(
+          "%s/%s %s %s %s"
+              .formatted(
+                  entry.get("org").asText(),
+                  entry.get("source").asText(),
+                  entry.get("status"),
+                  entry.get("reason").asText(),
+                  entry.get("count")));
+    }
+    return entries;
+  }
+}

@@ -1,0 +1,351 @@
+package dev.hookline.gateway.parse;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.hookline.config.Secret;
+import dev.hookline.config.Settings;
+import dev.hookline.contract.ContentHash;
+import dev.hookline.contract.DecodeResult;
+import dev.hookline.contract.RecordCodec;
+import dev.hookline.contract.RecordLimit;
+import dev.hookline.contract.WebhookRecord;
+import dev.hookline.gateway.authenticate.DeliveryValidator;
+import dev.hookline.gateway.authenticate.OrganisationRegistry;
+import dev.hookline.gateway.claim.ClaimService;
+import dev.hookline.gateway.claim.ClaimTtls;
+import dev.hookline.gateway.claim.InMemoryIdempotencyStore;
+import dev.hookline.gateway.http.WebhookHandler;
+import dev.hookline.gateway.limit.Deadline;
+import dev.hookline.gateway.limit.InFlightLimiter;
+import dev.hookline.gateway.limit.MonthLimit;
+import dev.hookline.gateway.metrics.GatewayMetrics;
+import dev.hookline.gateway.publish.EventPublisher;
+import dev.hookline.gateway.publish.PublishOutcome;
+import dev.hookline.gateway.respond.WebhookResponse;
+import dev.hookline.provider.Delivery;
+import dev.hookline.provider.EventTimeSource;
+import dev.hookline.provider.HubSignature;
+import dev.hookline.provider.Lateness;
+import dev.hookline.provider.NormalizeResult;
+import dev.hookline.provider.NormalizedEvent;
+import dev.hookline.provider.RequestHeaders;
+import dev.hookline.provider.WebhookNormalizer;
+import dev.hookline.provider.custom.CustomSources;
+import dev.hookline.secrets.OrganisationConfig;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+
+/** Follows the requests of custom sources from their headers to the job's event. */
+class CustomSourceTest implements EventPublisher {
+
+  private static final Instant NOW = Instant.parse("2026-03-02T09:00:05Z");
+
+  private final List<WebhookRecord> published = new ArrayList<>();
+  private final GatewayMetrics metrics = new GatewayMetrics();
+  private final OrganisationRegistry organisations = new OrganisationRegistry(Map.of(), metrics);
+  private final DeliveryValidator validator = new DeliveryValidator(organisations);
+  private final WebhookHandler handler =
+      new WebhookHandler(
+          validator,
+          RecordLimit.DEFAULT,
+          new ClaimService(
+              new InMemoryIdempotencyStore(Clock.systemUTC(), ClaimTtls.DEFAULT),
+              () -> Optional.of("topic")),
+          this,
+          Runnable::run,
+          metrics,
+          new MonthLimit(System::nanoTime));
+
+  @Test
+  void aDescriptionInTheSettingsReplacesTheShippedOne() {
+    describe("custom-stripe", Map.of("id", "data.number", "type", "kind", "time", "at"));
+
+    send(
+        "custom-stripe", "{\"data\":{\"number\":17},\"kind\":\"Order créé\",\"at\":1772442000.25}");
+
+    NormalizedEvent event = onlyEvent();
+    assertThat(event.identity()).hasToString("acme:custom-stripe:17");
+    assertThat(event.receipt().eventType()).isEqualTo("Order créé");
+    assertThat(event.time().eventTime()).isEqualTo("2026-03-02T09:00:00.250Z");
+    assertThat(event.objects()).isEmpty();
+  }
+
+  @Test
+  void aSignatureAloneIsADescription() {
+    describe("custom-plain", Map.of());
+
+    assertThat(send("custom-plain", "{}").label()).isEqualTo("accepted");
+    assertThat(send("custom-plain", "{}").label()).isEqualTo("duplicate");
+    assertThat(onlyEvent().receipt().eventType()).isEqualTo("event");
+    assertThat(onlyEvent().time().source()).isEqualTo(EventTimeSource.RECEIVED);
+  }
+
+  @Test
+  void aMissingIdOrTypeIsNamedAndAnUnreadableTimeIsNoTime() {
+    describe("custom-a", Map.of("id", "id", "type", "type", "time", "at"));
+
+    assertRefused(send("custom-a", "{\"type\":\"t\",\"id\":null}"), 400, "field id is missing");
+    assertRefused(send("custom-a", "{\"type\":\"t\",\"id\":{}}"), 400, "field id must be 1 to 255");
+    assertRefused(send("custom-a", "{\"id\":1}"), 400, "field type is missing");
+    assertRefused(send("custom-a", "{\"id\":1,\"type\":[]}"), 400, "field type must be a text");
+    WebhookResponse stored =
+        send("custom-a", "{\"id\":1,\"type\":\"t\",\"at\":\"2300-01-01T00:00:00Z\"}");
+    assertThat(stored.fields().path("unreadable_times").asInt()).isOne();
+    assertThat(onlyEvent().time().source()).isEqualTo(EventTimeSource.RECEIVED);
+  }
+
+  @Test
+  void aTimeWithoutAnOffsetIsReadOnlyWithAZone() {
+    describe("custom-a", Map.of("time", "at"));
+    send("custom-a", "{\"at\":\"2026-03-02 09:00:00\"}");
+    describe("custom-b", Map.of("time", "at", "timeZone", "Asia/Tokyo"));
+    send("custom-b", "{\"at\":\"2026-03-02 09:00:00\"}");
+    send("custom-b", "{\"at\":\"2026-03-02T00:00:00Z\"}");
+
+    Optional<Instant> midnight = Optional.of(Instant.parse("2026-03-02T00:00:00Z"));
+    assertThat(published)
+        .extracting(WebhookRecord::eventTime)
+        .containsExactly(Optional.empty(), midnight, midnight);
+  }
+
+  @Test
+  void anOfferedSecretIsShownButVerifiesNothing() {
+    describe("custom-a", Map.of("handshake", "notion"));
+    String test = "{\"verification_token\":\"secret_offered\"}";
+    Map<String, String> forged =
+        Map.of(
+            "X-Signature", HubSignature.sign("{}".getBytes(UTF_8), new Secret("secret_offered")));
+
+    assertThat(handle(delivery("custom-a", Map.of(), test, NOW)).status()).isEqualTo(200);
+
+    assertThat(organisations.describeOfferedSecrets(NOW).findValuesAsText("value"))
+        .containsExactly("secret_offered");
+    assertRefused(send("custom-a", forged, "{}", NOW), 401, "does not match");
+    assertThat(organisations.describeOfferedSecrets(NOW.plusSeconds(901))).isEmpty();
+    assertThat(published).isEmpty();
+  }
+
+  @Test
+  void aTimestampInTheBodyIsCheckedToo() {
+    describe("custom-a", Map.of("timestamp", "sentAt", "id", "id"));
+
+    assertRefused(send("custom-a", "{\"sentAt\":1772441704000}"), 401, "sentAt is 301 s behind");
+    assertRefused(send("custom-a", "{}"), 401, "sentAt is missing");
+    assertThat(send("custom-a", "{\"id\":1,\"sentAt\":1772441705000}").label())
+        .isEqualTo("accepted");
+  }
+
+  @Test
+  void nanosecondsAreReadOnlyWithTheirUnit() {
+    describe("custom-a", Map.of("time", "at"));
+    send("custom-a", "{\"at\":1772442000123456789}");
+    describe("custom-b", Map.of("time", "at", "timeUnit", "nanoseconds"));
+    send("custom-b", "{\"at\":1772442000123456789}");
+
+    assertThat(published.get(0).eventTime()).isEmpty();
+    assertThat(published.get(1).eventTime()).contains(Instant.parse("2026-03-02T09:00:00.123Z"));
+  }
+
+  @Test
+  void aCompositeIdLosesNoPart() {
+    describe("custom-a", Map.of("id", List.of("a", "b", "c")));
+
+    assertRefused(send("custom-a", "{\"b\":1}"), 400, "is missing");
+    assertRefused(send("custom-a", "{\"a\":1,\"b\":[2]}"), 400, "must be 1 to 255");
+    send("custom-a", "{\"a\":\"%:\",\"c\":false}");
+    assertThat(onlyEvent().identity().eventId()).isEqualTo("%25%3A::false");
+  }
+
+  @Test
+  void aSignedFlatFormIsRefused() {
+    describe("custom-a", Map.of());
+    Map<String, String> headers = new TreeMap<>(signed("a=1"));
+    headers.put("Content-Type", "application/x-www-form-urlencoded");
+
+    assertRefused(send("custom-a", headers, "a=1", NOW), 400, "no field 'payload'");
+  }
+
+  @Test
+  void aSourceThatIsRemovedDuringARequestRefusesIt() {
+    describe("custom-a", Map.of());
+    Delivery delivery = delivery("custom-a", signed("{}"), "{}", NOW);
+    organisations.replace(Map.of());
+
+    assertThat(handle(delivery).status()).isEqualTo(401);
+  }
+
+  @Test
+  void anElementWithoutItsIdIsReported() {
+    describe("custom-a", Map.of("each", ".", "id", "id"));
+
+    WebhookResponse response = send("custom-a", "[{\"id\":1},{\"ID\":2}]");
+
+    assertThat(response.fields().path("missing_ids").asInt()).isOne();
+    assertThat(published)
+        .extracting(WebhookRecord::deliveryId)
+        .containsExactly("", CustomSources.MISSING_ID);
+  }
+
+  @Test
+  void nothingThatIsStoredDependsOnARedactedValue() {
+    describe("custom-a", Map.of("id", "id", "redact", "card"));
+    send("custom-a", "{\"id\":1,\"card\":\"4242\"}");
+    String form = "payload=%7B%22id%22%3A2%2C%22card%22%3A4242%7D&card=4242";
+    Map<String, String> headers = new TreeMap<>(signed(form));
+    headers.put("Content-Type", "application/x-www-form-urlencoded");
+    send("custom-a", headers, form, NOW);
+
+    assertThat(published)
+        .allMatch(record -> record.contentHash().equals(ContentHash.of(record.body())))
+        .extracting(record -> new String(record.body(), UTF_8))
+        .containsExactly("{\"id\":1,\"card\":null}", "{\"id\":2,\"card\":null}");
+  }
+
+  /** The job finds conflicts only between records with the same hook id. */
+  @Test
+  void aRetryIsADuplicateAfterTheListHasChangedButAnotherBodyIsAConflict() {
+    List<List<String>> lists = List.of(List.of(), List.of("a"), List.of("a", "b"));
+    for (int first = 0; first < lists.size(); first++) {
+      String event = "{\"id\":%d,\"a\":1,\"b\":2}".formatted(first);
+      describe("custom-a", Map.of("id", "id", "redact", lists.get(first)));
+      assertThat(send("custom-a", event).label()).isEqualTo("accepted");
+      for (List<String> later : lists) {
+        describe("custom-a", Map.of("id", "id", "redact", later));
+        assertThat(send("custom-a", event).label()).isEqualTo("duplicate");
+      }
+    }
+    assertThat(published).extracting(WebhookRecord::hookId).hasSize(3).doesNotHaveDuplicates();
+
+    send("custom-a", "{\"id\":2,\"c\":3}");
+    assertThat(published.get(3).hookId()).isEqualTo(published.get(2).hookId());
+    assertThat(published.get(3).retriesDiffer()).isFalse();
+  }
+
+  @Test
+  void aRedactedElementNeedsItsIdSoAMissedBatchIsNotStoredWhole() {
+    describe("custom-a", Map.of("each", "events", "id", "id", "redact", "ip"));
+
+    assertRefused(send("custom-a", "{\"events\":[{\"id\":1},{\"ip\":2}]}"), 400, "element 2");
+    assertRefused(send("custom-a", "{\"event\":[{\"id\":1,\"ip\":2}]}"), 400, "'each'");
+    assertThat(published).isEmpty();
+  }
+
+  @Test
+  void eventsThatLackAPartOfTheirIdAreNeverDroppedAsRetries() {
+    describe("custom-a", Map.of("each", ".", "id", List.of("a", "idd"), "retriesDiffer", "true"));
+
+    send("custom-a", "[{\"a\":1,\"id\":1},{\"a\":1,\"id\":2}]");
+
+    assertThat(published).extracting(WebhookRecord::retriesDiffer).containsExactly(false, false);
+  }
+
+  @Test
+  void aShippedSourceIsRedactedInEveryFormat() {
+    configure(
+        Map.of(
+            "secrets", Map.of("custom-cloudevents", List.of("secret")),
+            "sources", Map.of("custom-cloudevents", Map.of("redact", "data.ip"))));
+    Map<String, String> token = Map.of("Authorization", "secret");
+
+    send("custom-cloudevents", Map.of("Authorization", "secret", "ce-id", "1"), "{\"ip\":1}", NOW);
+    send("custom-cloudevents", Map.of("Authorization", "secret", "ce-id", "2"), "{\"ip\":1", NOW);
+    send("custom-cloudevents", token, "{\"id\":\"3\",\"data_base64\":\"eyJpcCI6MX0=\"}", NOW);
+
+    assertThat(published)
+        .extracting(record -> new String(record.body(), UTF_8))
+        .containsExactly(
+            "{\"id\":\"1\",\"data\":{\"ip\":null}}",
+            "{\"id\":\"2\",\"data_base64\":null}",
+            "{\"id\":\"3\",\"data_base64\":null}");
+  }
+
+  private static void assertRefused(WebhookResponse response, int status, String detail) {
+    assertThat(response.status()).isEqualTo(status);
+    assertThat(response.fields().path("detail").asText()).contains(detail);
+  }
+
+  private void describe(String source, Map<String, ?> keys) {
+    Map<String, Object> description = new TreeMap<>(keys);
+    description.put("signature", "header:X-Signature sha256=");
+    configure(
+        Map.of(
+            "secrets", Map.of(source, List.of("secret")), "sources", Map.of(source, description)));
+  }
+
+  private void configure(Map<String, ?> organisation) {
+    organisations.replace(Map.of("acme", Settings.of(OrganisationConfig.class, organisation)));
+  }
+
+  private static Map<String, String> signed(String body) {
+    return Map.of(
+        "Content-Type",
+        "application/json",
+        "X-Signature",
+        HubSignature.sign(body.getBytes(UTF_8), new Secret("secret")));
+  }
+
+  private WebhookResponse send(String source, String body) {
+    return send(source, signed(body), body, NOW);
+  }
+
+  private WebhookResponse send(
+      String source, Map<String, String> headers, String body, Instant at) {
+    Delivery delivery = delivery(source, headers, body, at);
+    return validator
+        .validateHeaders(source, "acme", delivery.headers(), at)
+        .orElseGet(() -> handle(delivery));
+  }
+
+  private WebhookResponse handle(Delivery delivery) {
+    InFlightLimiter.Permit permit = new InFlightLimiter(1, 10_000).tryEnter().orElseThrow();
+    return handler.handle(delivery, permit, Deadline.in(Duration.ofMinutes(3))).response().join();
+  }
+
+  private static Delivery delivery(
+      String source, Map<String, String> headers, String body, Instant at) {
+    RequestHeaders request =
+        new RequestHeaders() {
+          @Override
+          public Optional<String> first(String name) {
+            return Optional.ofNullable(headers.get(name));
+          }
+
+          @Override
+          public List<String> names() {
+            return List.copyOf(headers.keySet());
+          }
+        };
+    return new Delivery("acme", source, request, body.getBytes(UTF_8), at);
+  }
+
+  /** Returns the event that the job makes of the only published record. */
+  private NormalizedEvent onlyEvent() {
+    assertThat(published).hasSize(1);
+    DecodeResult decoded = RecordCodec.decode(RecordCodec.encode(published.get(0)));
+    WebhookRecord record = ((DecodeResult.Decoded) decoded).record();
+    assertThat(record).isEqualTo(published.get(0));
+    NormalizeResult result =
+        new WebhookNormalizer(new Lateness(Duration.ofDays(4))).normalize(record, 0, 0);
+    return ((NormalizeResult.Normalized) result).event();
+  }
+
+  @Override
+  public CompletableFuture<PublishOutcome> publish(WebhookRecord record, Duration timeout) {
+    published.add(record);
+    return CompletableFuture.completedFuture(new PublishOutcome.Confirmed(0, published.size()));
+  }
+
+  @Override
+  public void close(Duration timeout) {
+    // nothing is open
+  }
+}
