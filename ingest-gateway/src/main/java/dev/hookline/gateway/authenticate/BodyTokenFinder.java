@@ -10,7 +10,7 @@ import com.fasterxml.jackson.core.StreamReadConstraints;
 import dev.hookline.contract.JsonBody;
 import dev.hookline.contract.Topics;
 import dev.hookline.gateway.parse.BodyDecoder;
-import dev.hookline.gateway.respond.RefusedDeliveryException;
+import dev.hookline.gateway.respond.EarlyResponse;
 import dev.hookline.gateway.respond.WebhookResponse;
 import dev.hookline.provider.Delivery;
 import java.io.ByteArrayInputStream;
@@ -43,15 +43,15 @@ final class BodyTokenFinder {
   /**
    * Returns the first top-level string with that name; empty if it is absent or unreadable.
    *
-   * @throws RefusedDeliveryException with 503, if too many long searches are running
+   * @throws EarlyResponse with 503, if too many long searches are running
    */
-  Optional<String> find(Delivery delivery, String field) throws RefusedDeliveryException {
+  Optional<String> find(Delivery delivery, String field) throws EarlyResponse {
     Optional<String> token = search(delivery, field, delivery.body().length + FREE_BYTES);
     if (token.isPresent() || !BodyDecoder.isGzip(delivery)) {
       return token;
     }
     if (!longSearches.tryAcquire()) {
-      throw new RefusedDeliveryException(WebhookResponse.busy());
+      throw new EarlyResponse(WebhookResponse.busy());
     }
     try {
       return search(delivery, field, Topics.MAX_BODY_BYTES + FREE_BYTES);

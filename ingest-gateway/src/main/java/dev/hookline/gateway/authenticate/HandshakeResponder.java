@@ -81,7 +81,7 @@ public final class HandshakeResponder {
    * Answers a GET or HEAD request. For a custom source, the response is 404 if and only if a POST
    * would get 404, so a probe reveals nothing that a POST does not.
    */
-  public static void answerProbe(Context context, DeliveryValidator validator, Instant now) {
+  public static void answerProbe(Context context, Authenticator validator, Instant now) {
     String source = context.pathParam("source");
     String org = context.pathParam("org");
     context.header("Connection", "close").header("X-Content-Type-Options", "nosniff");

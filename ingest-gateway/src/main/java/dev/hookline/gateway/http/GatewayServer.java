@@ -2,7 +2,7 @@ package dev.hookline.gateway.http;
 
 import dev.hookline.contract.RecordLimit;
 import dev.hookline.gateway.GatewayConfig;
-import dev.hookline.gateway.authenticate.DeliveryValidator;
+import dev.hookline.gateway.authenticate.Authenticator;
 import dev.hookline.gateway.authenticate.OrganisationRegistry;
 import dev.hookline.gateway.claim.ClaimService;
 import dev.hookline.gateway.limit.InFlightLimiter;
@@ -78,7 +78,7 @@ public final class GatewayServer implements AutoCloseable {
             new ThreadPoolExecutor.CallerRunsPolicy());
     metrics.registerInFlight(requests);
     organisations = new OrganisationRegistry(config.organisations(), metrics);
-    DeliveryValidator validator = new DeliveryValidator(organisations);
+    Authenticator validator = new Authenticator(organisations);
     RecordLimit recordLimit = new RecordLimit(config.kafka().maxRecordSize());
     MonthLimit months = new MonthLimit(System::nanoTime);
     WebhookHandler handler =

@@ -2,7 +2,7 @@ package dev.hookline.gateway.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.hookline.gateway.authenticate.DeliveryValidator;
+import dev.hookline.gateway.authenticate.Authenticator;
 import dev.hookline.gateway.authenticate.HandshakeResponder;
 import dev.hookline.gateway.limit.Deadline;
 import dev.hookline.gateway.limit.InFlightLimiter;
@@ -55,7 +55,7 @@ public final class WebhookEndpoint {
    */
   private static final Duration RESERVED_FOR_PUBLISHING = Duration.ofSeconds(2);
 
-  private final DeliveryValidator validator;
+  private final Authenticator validator;
   private final WebhookHandler handler;
   private final InFlightLimiter requests;
   private final Duration requestTimeout;
@@ -64,7 +64,7 @@ public final class WebhookEndpoint {
   private final GatewayMetrics metrics;
 
   WebhookEndpoint(
-      DeliveryValidator validator,
+      Authenticator validator,
       WebhookHandler handler,
       InFlightLimiter requests,
       Duration requestTimeout,

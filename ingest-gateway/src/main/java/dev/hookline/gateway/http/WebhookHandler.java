@@ -3,7 +3,7 @@ package dev.hookline.gateway.http;
 import dev.hookline.contract.ContentType;
 import dev.hookline.contract.RecordLimit;
 import dev.hookline.contract.WebhookRecord;
-import dev.hookline.gateway.authenticate.DeliveryValidator;
+import dev.hookline.gateway.authenticate.Authenticator;
 import dev.hookline.gateway.authenticate.HandshakeResponder;
 import dev.hookline.gateway.claim.ClaimOutcome;
 import dev.hookline.gateway.claim.ClaimService;
@@ -17,14 +17,14 @@ import dev.hookline.gateway.metrics.RecentFailures;
 import dev.hookline.gateway.parse.BatchSplitter;
 import dev.hookline.gateway.parse.BatchSplitter.Slice;
 import dev.hookline.gateway.parse.BodyDecoder;
+import dev.hookline.gateway.parse.DeliveryParser;
 import dev.hookline.gateway.parse.Submission;
-import dev.hookline.gateway.parse.SubmissionFactory;
 import dev.hookline.gateway.publish.BatchWindow;
 import dev.hookline.gateway.publish.EventPublisher;
 import dev.hookline.gateway.publish.PublishOutcome;
+import dev.hookline.gateway.respond.EarlyResponse;
 import dev.hookline.gateway.respond.PendingResponse;
 import dev.hookline.gateway.respond.Problem;
-import dev.hookline.gateway.respond.RefusedDeliveryException;
 import dev.hookline.gateway.respond.WebhookResponse;
 import dev.hookline.provider.Delivery;
 import dev.hookline.provider.Identification;
@@ -52,8 +52,8 @@ public final class WebhookHandler {
   private static final PublishOutcome TIMED_OUT =
       new PublishOutcome.Unknown("Kafka did not respond before the deadline");
 
-  private final DeliveryValidator validator;
-  private final SubmissionFactory submissions;
+  private final Authenticator validator;
+  private final DeliveryParser submissions;
   private final ClaimService claims;
   private final EventPublisher publisher;
   private final Executor writers;
@@ -62,7 +62,7 @@ public final class WebhookHandler {
   private final BatchWindow batches = new BatchWindow();
 
   public WebhookHandler(
-      DeliveryValidator validator,
+      Authenticator validator,
       RecordLimit recordLimit,
       ClaimService claims,
       EventPublisher publisher,
@@ -71,7 +71,7 @@ public final class WebhookHandler {
       MonthLimit months) {
     this.months = months;
     this.validator = validator;
-    this.submissions = new SubmissionFactory(recordLimit);
+    this.submissions = new DeliveryParser(recordLimit);
     this.claims = claims;
     this.publisher = publisher;
     this.writers = writers;
@@ -132,14 +132,14 @@ public final class WebhookHandler {
       return provider.description().each().isPresent()
           ? handleBatch(provider, delivery, permit, deadline)
           : handleEvent(delivery, permit, deadline);
-    } catch (RefusedDeliveryException e) {
+    } catch (EarlyResponse e) {
       return PendingResponse.of(e.response());
     }
   }
 
   private PendingResponse handleBatch(
       CustomProvider provider, Delivery batch, InFlightLimiter.Permit permit, Deadline deadline)
-      throws RefusedDeliveryException {
+      throws EarlyResponse {
     List<Slice> slices =
         BatchSplitter.split(batch.body(), provider.description().each().orElseThrow());
     validator.admitBatch(batch, slices.size(), permit);
@@ -193,7 +193,7 @@ public final class WebhookHandler {
     try {
       Submission event = submissions.ofEvent(provider, delivery, contentType, (Identified) result);
       return submit(delivery, event, deadline);
-    } catch (RefusedDeliveryException e) {
+    } catch (EarlyResponse e) {
       return PendingResponse.of(e.response());
     }
   }

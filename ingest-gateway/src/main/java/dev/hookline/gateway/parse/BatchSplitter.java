@@ -9,8 +9,8 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import dev.hookline.contract.ContentType;
 import dev.hookline.contract.JsonBody;
+import dev.hookline.gateway.respond.EarlyResponse;
 import dev.hookline.gateway.respond.Problem;
-import dev.hookline.gateway.respond.RefusedDeliveryException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -54,7 +54,7 @@ public final class BatchSplitter {
   }
 
   /** Validates the whole body, and returns the elements at the path {@code each}. */
-  public static List<Slice> split(byte[] body, String each) throws RefusedDeliveryException {
+  public static List<Slice> split(byte[] body, String each) throws EarlyResponse {
     // Windows tools may start a file with a byte order mark. Overwrite it with spaces instead of
     // removing it, so that the byte offsets stay the same.
     if (Arrays.equals(body, 0, Math.min(body.length, BOM.length), BOM, 0, BOM.length)) {
@@ -72,7 +72,7 @@ public final class BatchSplitter {
    * top level is refused, because an attacker could have moved its digits there from the signed
    * timestamp without invalidating the signature.
    */
-  private List<Slice> readBody() throws IOException, RefusedDeliveryException {
+  private List<Slice> readBody() throws IOException, EarlyResponse {
     try {
       JsonToken first = parser.nextToken();
       if (first == JsonToken.START_ARRAY) {
@@ -100,7 +100,7 @@ public final class BatchSplitter {
    * contain the path, it is itself added as one element. Each item of a top-level array is treated
    * as a top-level value.
    */
-  private void readTopLevel() throws IOException, RefusedDeliveryException {
+  private void readTopLevel() throws IOException, EarlyResponse {
     int start = tokenStart();
     if (parser.hasToken(JsonToken.START_ARRAY)) {
       while (parser.nextToken() != JsonToken.END_ARRAY) {
@@ -115,7 +115,7 @@ public final class BatchSplitter {
    * Adds the elements in the current value, which was reached by following the first {@code depth}
    * names of the path. Returns whether the rest of the path exists in that value.
    */
-  private boolean follow(int depth) throws IOException, RefusedDeliveryException {
+  private boolean follow(int depth) throws IOException, EarlyResponse {
     boolean found = depth == path.size();
     if (parser.hasToken(JsonToken.START_ARRAY)) {
       while (parser.nextToken() != JsonToken.END_ARRAY) {
@@ -139,9 +139,9 @@ public final class BatchSplitter {
   }
 
   /** Adds the element that ends with the current token. */
-  private void add(int start) throws IOException, RefusedDeliveryException {
+  private void add(int start) throws IOException, EarlyResponse {
     if (elements.size() == MAX_ELEMENTS) {
-      throw new RefusedDeliveryException(
+      throw new EarlyResponse(
           Problem.TOO_LARGE,
           "the batch has more than the limit of "
               + MAX_ELEMENTS
@@ -170,9 +170,9 @@ public final class BatchSplitter {
     return (int) parser.currentTokenLocation().getByteOffset();
   }
 
-  private RefusedDeliveryException malformed(String error) {
+  private EarlyResponse malformed(String error) {
     JsonLocation location = parser.currentLocation();
-    return new RefusedDeliveryException(
+    return new EarlyResponse(
         Problem.MALFORMED_BODY,
         "line %d, near byte %d: %s; nothing is stored"
             .formatted(

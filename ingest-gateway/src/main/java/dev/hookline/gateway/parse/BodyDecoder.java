@@ -12,8 +12,8 @@ import dev.hookline.contract.JsonBody;
 import dev.hookline.contract.MalformedBodyException;
 import dev.hookline.contract.Topics;
 import dev.hookline.gateway.limit.InFlightLimiter.Permit;
+import dev.hookline.gateway.respond.EarlyResponse;
 import dev.hookline.gateway.respond.Problem;
-import dev.hookline.gateway.respond.RefusedDeliveryException;
 import dev.hookline.gateway.respond.WebhookResponse;
 import dev.hookline.provider.Delivery;
 import dev.hookline.provider.custom.CustomProvider;
@@ -45,7 +45,7 @@ public final class BodyDecoder {
   private BodyDecoder() {}
 
   public static Delivery decode(CustomProvider provider, Delivery received, Permit permit)
-      throws RefusedDeliveryException {
+      throws EarlyResponse {
     Delivery delivery =
         isGzip(received) ? received.withBody(inflate(received.body(), permit)) : received;
     if (provider.description().cloudEvents() && BinaryCloudEvent.isBinary(delivery.headers())) {
@@ -88,7 +88,7 @@ public final class BodyDecoder {
    * Decompresses the body in two passes. The first only counts the bytes, so that a body above the
    * size limit is refused before any memory is allocated for it.
    */
-  private static byte[] inflate(byte[] body, Permit permit) throws RefusedDeliveryException {
+  private static byte[] inflate(byte[] body, Permit permit) throws EarlyResponse {
     try (GzipBody counted = new GzipBody(body);
         InputStream in = new GzipBody(body)) {
       long size = counted.skip(Topics.MAX_BODY_BYTES + 1L);
@@ -101,7 +101,7 @@ public final class BodyDecoder {
       in.readNBytes(inflated, 0, inflated.length);
       return inflated;
     } catch (IOException | StackOverflowError e) { // the JDK recurses per empty gzip member
-      throw new RefusedDeliveryException(
+      throw new EarlyResponse(
           Problem.MALFORMED_BODY,
           "the body is not valid gzip from its first byte to its last; check the header"
               + " Content-Encoding, and send nothing after the compressed data");
@@ -112,7 +112,7 @@ public final class BodyDecoder {
    * Converts a form to JSON. A form that is valid UTF-8 is read as UTF-8, because some clients
    * declare ISO-8859-1 regardless of the content. Any other form is read in its declared charset.
    */
-  private static byte[] formToJson(Delivery form, Permit permit) throws RefusedDeliveryException {
+  private static byte[] formToJson(Delivery form, Permit permit) throws EarlyResponse {
     byte[] body = form.body();
     if (body.length > MAX_FORM_BYTES) {
       throw tooLarge("the form", MAX_FORM_BYTES);
@@ -126,7 +126,7 @@ public final class BodyDecoder {
       // same text.
       return (readFields(body, declaredCharset(form)) + "\n").getBytes(UTF_8);
     } catch (MalformedBodyException e) {
-      throw new RefusedDeliveryException(Problem.MALFORMED_BODY, e.getMessage());
+      throw new EarlyResponse(Problem.MALFORMED_BODY, e.getMessage());
     }
   }
 
@@ -181,14 +181,14 @@ public final class BodyDecoder {
         .filter(text -> Arrays.equals(text.getBytes(charset), bytes));
   }
 
-  private static void reserve(Permit permit, long bytes) throws RefusedDeliveryException {
+  private static void reserve(Permit permit, long bytes) throws EarlyResponse {
     if (!permit.reserve(bytes)) {
-      throw new RefusedDeliveryException(WebhookResponse.busy());
+      throw new EarlyResponse(WebhookResponse.busy());
     }
   }
 
-  private static RefusedDeliveryException tooLarge(String subject, int limit) {
-    return new RefusedDeliveryException(
+  private static EarlyResponse tooLarge(String subject, int limit) {
+    return new EarlyResponse(
         Problem.TOO_LARGE,
         "%s is larger than the limit of %d bytes (%d MiB); send less"
             .formatted(subject, limit, limit >> 20));

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import com.sun.management.ThreadMXBean;
-import dev.hookline.gateway.respond.RefusedDeliveryException;
+import dev.hookline.gateway.respond.EarlyResponse;
 import dev.hookline.provider.Delivery;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -26,7 +26,7 @@ class BodyTokenFinderTest {
     BodyTokenFinder busy = new BodyTokenFinder(0);
     assertThat(busy.find(gzip(tokenAfter(10_000)), "key")).contains("secret");
     assertThat(busy.find(plain(tokenAfter(MIB)), "key")).contains("secret");
-    assertThatExceptionOfType(RefusedDeliveryException.class)
+    assertThatExceptionOfType(EarlyResponse.class)
         .isThrownBy(() -> busy.find(gzip(tokenAfter(MIB)), "key"))
         .matches(refusal -> refusal.response().status() == 503);
 
@@ -36,7 +36,7 @@ class BodyTokenFinderTest {
   }
 
   @Test
-  void aLongValueIsNotKeptInMemory() throws RefusedDeliveryException {
+  void aLongValueIsNotKeptInMemory() throws EarlyResponse {
     String digits = "1".repeat(20 * MIB);
     ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
     for (String json :

@@ -81,7 +81,7 @@ class SignedTextPropertyTest implements EventPublisher {
 
   private final GatewayMetrics metrics = new GatewayMetrics();
   private final OrganisationRegistry organisations = new OrganisationRegistry(Map.of(), metrics);
-  private final DeliveryValidator validator = new DeliveryValidator(organisations);
+  private final Authenticator validator = new Authenticator(organisations);
   private final ClaimService claims =
       new ClaimService(
           new InMemoryIdempotencyStore(Clock.systemUTC(), ClaimTtls.DEFAULT), Optional::empty);

@@ -10,7 +10,7 @@ import dev.hookline.contract.EventIdentity;
 import dev.hookline.contract.RecordLimit;
 import dev.hookline.contract.WebhookRecord;
 import dev.hookline.gateway.GatewayConfig;
-import dev.hookline.gateway.authenticate.DeliveryValidator;
+import dev.hookline.gateway.authenticate.Authenticator;
 import dev.hookline.gateway.authenticate.OrganisationRegistry;
 import dev.hookline.gateway.claim.ClaimKey;
 import dev.hookline.gateway.claim.ClaimOutcome;
@@ -79,7 +79,7 @@ class WebhookHandlerTest {
     Map<String, OrganisationConfig> organisations =
         Map.of("acme", new OrganisationConfig(secrets, Optional.empty()));
     return new WebhookHandler(
-        new DeliveryValidator(new OrganisationRegistry(organisations, new GatewayMetrics())),
+        new Authenticator(new OrganisationRegistry(organisations, new GatewayMetrics())),
         new RecordLimit(Size.parse("1MiB")),
         new ClaimService(claimStore, () -> topicId),
         publisher,

@@ -10,7 +10,7 @@ import dev.hookline.config.Size;
 import dev.hookline.contract.ContentHash;
 import dev.hookline.contract.RecordLimit;
 import dev.hookline.contract.WebhookRecord;
-import dev.hookline.gateway.authenticate.DeliveryValidator;
+import dev.hookline.gateway.authenticate.Authenticator;
 import dev.hookline.gateway.authenticate.OrganisationRegistry;
 import dev.hookline.gateway.claim.ClaimService;
 import dev.hookline.gateway.claim.ClaimTtls;
@@ -66,8 +66,8 @@ class MonthLimitTest implements EventPublisher {
   private final List<WebhookRecord> published = new CopyOnWriteArrayList<>();
   private final AtomicLong nanos = new AtomicLong();
   private final GatewayMetrics metrics = new GatewayMetrics();
-  private final DeliveryValidator validator =
-      new DeliveryValidator(
+  private final Authenticator validator =
+      new Authenticator(
           new OrganisationRegistry(Map.of("acme", ORGANISATION, "other", ORGANISATION), metrics));
   private final WebhookHandler handler =
       new WebhookHandler(

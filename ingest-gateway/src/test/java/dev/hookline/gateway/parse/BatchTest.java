@@ -10,7 +10,7 @@ import dev.hookline.config.Size;
 import dev.hookline.contract.ContentHash;
 import dev.hookline.contract.RecordLimit;
 import dev.hookline.contract.WebhookRecord;
-import dev.hookline.gateway.authenticate.DeliveryValidator;
+import dev.hookline.gateway.authenticate.Authenticator;
 import dev.hookline.gateway.authenticate.OrganisationRegistry;
 import dev.hookline.gateway.claim.ClaimService;
 import dev.hookline.gateway.claim.ClaimTtls;
@@ -55,7 +55,7 @@ class BatchTest implements EventPublisher {
   private final Queue<String> published = new ConcurrentLinkedQueue<>();
   private final GatewayMetrics metrics = new GatewayMetrics();
   private final OrganisationRegistry organisations = new OrganisationRegistry(Map.of(), metrics);
-  private final DeliveryValidator validator = new DeliveryValidator(organisations);
+  private final Authenticator validator = new Authenticator(organisations);
   private final InFlightLimiter requests = new InFlightLimiter(100, 100_000_000);
   private final ClaimService claims =
       new ClaimService(

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.hookline.config.Settings;
 import dev.hookline.gateway.limit.InFlightLimiter;
-import dev.hookline.gateway.respond.RefusedDeliveryException;
+import dev.hookline.gateway.respond.EarlyResponse;
 import dev.hookline.provider.Delivery;
 import dev.hookline.provider.custom.CustomProvider;
 import dev.hookline.provider.custom.SourceDescription;
@@ -119,7 +119,7 @@ class BodyDecoderTest {
   }
 
   private static void assertRefused(Map<String, String> headers, String body, String detail) {
-    assertThatExceptionOfType(RefusedDeliveryException.class)
+    assertThatExceptionOfType(EarlyResponse.class)
         .isThrownBy(() -> decode(headers, body))
         .satisfies(
             refusal -> {
@@ -132,8 +132,7 @@ class BodyDecoderTest {
     return Map.of("Content-Type", "application/x-www-form-urlencoded; " + parameter);
   }
 
-  private static String decode(Map<String, String> headers, String body)
-      throws RefusedDeliveryException {
+  private static String decode(Map<String, String> headers, String body) throws EarlyResponse {
     Delivery delivery =
         new Delivery(
             "acme",

@@ -10,7 +10,7 @@ import dev.hookline.contract.DecodeResult;
 import dev.hookline.contract.RecordCodec;
 import dev.hookline.contract.RecordLimit;
 import dev.hookline.contract.WebhookRecord;
-import dev.hookline.gateway.authenticate.DeliveryValidator;
+import dev.hookline.gateway.authenticate.Authenticator;
 import dev.hookline.gateway.authenticate.OrganisationRegistry;
 import dev.hookline.gateway.claim.ClaimService;
 import dev.hookline.gateway.claim.ClaimTtls;
@@ -52,7 +52,7 @@ class CustomSourceTest implements EventPublisher {
   private final List<WebhookRecord> published = new ArrayList<>();
   private final GatewayMetrics metrics = new GatewayMetrics();
   private final OrganisationRegistry organisations = new OrganisationRegistry(Map.of(), metrics);
-  private final DeliveryValidator validator = new DeliveryValidator(organisations);
+  private final Authenticator validator = new Authenticator(organisations);
   private final WebhookHandler handler =
       new WebhookHandler(
           validator,

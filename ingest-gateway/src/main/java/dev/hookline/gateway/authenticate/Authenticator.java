@@ -7,8 +7,8 @@ import dev.hookline.contract.JsonBody;
 import dev.hookline.contract.MalformedBodyException;
 import dev.hookline.gateway.limit.InFlightLimiter;
 import dev.hookline.gateway.parse.BodyDecoder;
+import dev.hookline.gateway.respond.EarlyResponse;
 import dev.hookline.gateway.respond.Problem;
-import dev.hookline.gateway.respond.RefusedDeliveryException;
 import dev.hookline.gateway.respond.WebhookResponse;
 import dev.hookline.provider.Delivery;
 import dev.hookline.provider.Provider;
@@ -30,7 +30,7 @@ import java.util.function.Consumer;
  * Validates a delivery before its event is identified. Each step returns an error response, or
  * empty if the delivery passes.
  */
-public final class DeliveryValidator {
+public final class Authenticator {
 
   /** While a form is decoded, it needs this many times its size in additional memory. */
   private static final long FORM_DECODING_FACTOR = 2;
@@ -42,7 +42,7 @@ public final class DeliveryValidator {
   private final BodyTokenFinder bodyTokens =
       new BodyTokenFinder(Math.max(1, Runtime.getRuntime().availableProcessors() / 2));
 
-  public DeliveryValidator(OrganisationRegistry organisations) {
+  public Authenticator(OrganisationRegistry organisations) {
     this.organisations = organisations;
   }
 
@@ -96,7 +96,7 @@ public final class DeliveryValidator {
     }
     Optional<SignatureError> error = provider.get().validateSignatureHeaders(headers, receivedAt);
     if (error.isPresent()) {
-      return error.map(DeliveryValidator::refuse);
+      return error.map(Authenticator::refuse);
     }
     return CustomSources.isCustom(source)
             && provider.get().usesBearerToken()
@@ -172,7 +172,7 @@ public final class DeliveryValidator {
     Optional<String> token;
     try {
       token = bodyTokens.find(delivery, field);
-    } catch (RefusedDeliveryException e) {
+    } catch (EarlyResponse e) {
       return Optional.of(e.response());
     }
     if (token.isEmpty()) {
@@ -209,9 +209,9 @@ public final class DeliveryValidator {
 
   /** Reserves the memory for a batch's records, and counts its elements against the rate limit. */
   public void admitBatch(Delivery delivery, int elements, InFlightLimiter.Permit permit)
-      throws RefusedDeliveryException {
+      throws EarlyResponse {
     if (!permit.reserve(delivery.body().length + elements * ELEMENT_OVERHEAD_BYTES, elements > 1)) {
-      throw new RefusedDeliveryException(WebhookResponse.busy());
+      throw new EarlyResponse(WebhookResponse.busy());
     }
     organisations.charge(delivery.org(), Math.max(0, elements - 1)); // verify() took one token
   }
@@ -280,7 +280,7 @@ public final class DeliveryValidator {
   public Optional<WebhookResponse> validateTimestamp(Delivery delivery) {
     return provider(delivery)
         .validateTimestamp(delivery, contentType(delivery).orElseThrow())
-        .map(DeliveryValidator::refuse);
+        .map(Authenticator::refuse);
   }
 
   private static Optional<WebhookResponse> reject(Problem problem, String detail) {

@@ -10,8 +10,8 @@ import dev.hookline.contract.MalformedBodyException;
 import dev.hookline.contract.RecordLimit;
 import dev.hookline.contract.WebhookRecord;
 import dev.hookline.gateway.parse.BatchSplitter.Slice;
+import dev.hookline.gateway.respond.EarlyResponse;
 import dev.hookline.gateway.respond.Problem;
-import dev.hookline.gateway.respond.RefusedDeliveryException;
 import dev.hookline.provider.Delivery;
 import dev.hookline.provider.Identification.Identified;
 import dev.hookline.provider.Provider;
@@ -31,18 +31,18 @@ import java.util.OptionalInt;
  * Builds the Kafka records of a verified delivery. Payloads are redacted here, so nothing that
  * follows, including the content hash, sees a removed value.
  */
-public final class SubmissionFactory {
+public final class DeliveryParser {
 
   private final RecordLimit recordLimit;
 
-  public SubmissionFactory(RecordLimit recordLimit) {
+  public DeliveryParser(RecordLimit recordLimit) {
     this.recordLimit = recordLimit;
   }
 
   /** Builds the submission of a single event, whose body is valid and has been identified. */
   public Submission ofEvent(
       Provider provider, Delivery delivery, ContentType contentType, Identified identified)
-      throws RefusedDeliveryException {
+      throws EarlyResponse {
     WebhookRecord record =
         provider instanceof CustomProvider custom && custom.redaction().isPresent()
             ? redactedRecord(custom, delivery.withBody(json(delivery, contentType)), 0)
@@ -58,12 +58,11 @@ public final class SubmissionFactory {
    * body. The form's other fields are dropped, because they could contain a copy of a redacted
    * value.
    */
-  private static byte[] json(Delivery delivery, ContentType contentType)
-      throws RefusedDeliveryException {
+  private static byte[] json(Delivery delivery, ContentType contentType) throws EarlyResponse {
     try {
       return JsonBody.json(contentType, delivery.body());
     } catch (MalformedBodyException e) {
-      throw new RefusedDeliveryException(Problem.MALFORMED_BODY, e.getMessage());
+      throw new EarlyResponse(Problem.MALFORMED_BODY, e.getMessage());
     }
   }
 
@@ -72,7 +71,7 @@ public final class SubmissionFactory {
    * nothing is stored if the batch is refused.
    */
   public Submission ofBatch(CustomProvider provider, Delivery batch, List<Slice> slices)
-      throws RefusedDeliveryException {
+      throws EarlyResponse {
     List<WebhookRecord> records = new ArrayList<>();
     Map<String, String> contentHashes = new HashMap<>();
     // The batch's claim includes the event ids, so the same body is not treated as a duplicate if a
@@ -110,7 +109,7 @@ public final class SubmissionFactory {
    * cannot remove the id, the type or the time, so those are the same as before.
    */
   private static WebhookRecord redactedRecord(CustomProvider provider, Delivery event, int position)
-      throws RefusedDeliveryException {
+      throws EarlyResponse {
     byte[] payload =
         provider.redaction().map(paths -> paths.apply(event.body())).orElse(event.body());
     Identified identified = provider.identifyElement(event.headers(), payload);
@@ -118,7 +117,7 @@ public final class SubmissionFactory {
         && !provider.description().redact().isEmpty()) {
       // A hash could not tell redacted events apart. And if 'each' has missed the elements, this is
       // the whole body, in which the paths have found nothing.
-      throw new RefusedDeliveryException(
+      throw new EarlyResponse(
           Problem.UNIDENTIFIED,
           ("element %d of the batch has no usable id in %s, which 'redact' needs; nothing is stored."
                   + " Send an id, or correct 'id' or 'each' in the description")
@@ -143,8 +142,8 @@ public final class SubmissionFactory {
         batchPosition);
   }
 
-  private RefusedDeliveryException tooLarge(String subject, WebhookRecord record) {
-    return new RefusedDeliveryException(
+  private EarlyResponse tooLarge(String subject, WebhookRecord record) {
+    return new EarlyResponse(
         Problem.TOO_LARGE,
         "%s of %d bytes and its metadata exceed Kafka's limit of %s; send less, or raise kafka.maxRecordSize"
             .formatted(subject, record.body().length, recordLimit.max()));
