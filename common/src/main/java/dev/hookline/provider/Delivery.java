@@ -24,6 +24,11 @@ public record Delivery(
     this(org, source, headers, body, receivedAt, "");
   }
 
+  /** Returns whether the headers declare the body as compressed with gzip. */
+  public boolean isGzip() {
+    return headers.first("Content-Encoding").filter("gzip"::equalsIgnoreCase).isPresent();
+  }
+
   /** Returns a copy with a different body, such as the decoded body or one element of a batch. */
   public Delivery withBody(byte[] newBody) {
     return new Delivery(org, source, headers, newBody, receivedAt, urlEventType);

@@ -9,9 +9,7 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import dev.hookline.contract.JsonBody;
 import dev.hookline.contract.Topics;
-import dev.hookline.gateway.parse.BodyDecoder;
 import dev.hookline.gateway.respond.EarlyResponse;
-import dev.hookline.gateway.respond.WebhookResponse;
 import dev.hookline.provider.Delivery;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -47,11 +45,11 @@ final class BodyTokenFinder {
    */
   Optional<String> find(Delivery delivery, String field) throws EarlyResponse {
     Optional<String> token = search(delivery, field, delivery.body().length + FREE_BYTES);
-    if (token.isPresent() || !BodyDecoder.isGzip(delivery)) {
+    if (token.isPresent() || !delivery.isGzip()) {
       return token;
     }
     if (!longSearches.tryAcquire()) {
-      throw new EarlyResponse(WebhookResponse.busy());
+      throw EarlyResponse.busy();
     }
     try {
       return search(delivery, field, Topics.MAX_BODY_BYTES + FREE_BYTES);
@@ -62,7 +60,7 @@ final class BodyTokenFinder {
 
   private static Optional<String> search(Delivery delivery, String field, int maxBytes) {
     InputStream bytes = new ByteArrayInputStream(delivery.body());
-    try (InputStream json = BodyDecoder.isGzip(delivery) ? new GZIPInputStream(bytes) : bytes;
+    try (InputStream json = delivery.isGzip() ? new GZIPInputStream(bytes) : bytes;
         JsonParser parser = parser(json, maxBytes)) {
       if (parser.nextToken() != JsonToken.START_OBJECT) {
         return Optional.empty();

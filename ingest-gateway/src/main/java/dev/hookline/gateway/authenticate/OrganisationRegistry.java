@@ -9,9 +9,12 @@ import dev.hookline.gateway.metrics.GatewayMetrics;
 import dev.hookline.provider.Delivery;
 import dev.hookline.provider.Provider;
 import dev.hookline.provider.custom.CustomProvider;
+import dev.hookline.provider.custom.CustomSources;
 import dev.hookline.secrets.OrganisationConfig;
 import dev.hookline.secrets.PublicSecrets;
 import dev.hookline.secrets.WebhookSecret;
+import io.micrometer.core.instrument.MultiGauge;
+import io.micrometer.core.instrument.Tags;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -35,8 +38,13 @@ public final class OrganisationRegistry {
    * @param label the secret's name or position, never anything derived from its value
    * @param lastMatch in epoch milliseconds, or 0 if it has not matched since the gateway started
    */
-  public record SecretUsage(
-      String org, String source, String label, WebhookSecret secret, AtomicLong lastMatch) {}
+  private record SecretUsage(
+      String org, String source, String label, WebhookSecret secret, AtomicLong lastMatch) {
+    MultiGauge.Row<AtomicLong> gauge() {
+      Tags tags = Tags.of("org", org, "source", source, "secret", label);
+      return MultiGauge.Row.of(tags, lastMatch, millis -> millis.get() / 1e3);
+    }
+  }
 
   private record Entry(
       OrganisationConfig settings,
@@ -79,7 +87,7 @@ public final class OrganisationRegistry {
     Map<String, Entry> next = new TreeMap<>();
     organisations.forEach((org, settings) -> next.put(org, entry(org, settings)));
     entries = next;
-    metrics.registerSecrets(allSecrets());
+    metrics.registerSecrets(allSecrets().stream().map(SecretUsage::gauge).toList());
     metrics.refusals.retain((org, source) -> provider(org, source).isPresent());
   }
 
@@ -125,12 +133,19 @@ public final class OrganisationRegistry {
   }
 
   /** Returns the provider of a configured source, even if all its secrets have expired. */
-  Optional<Provider> provider(String org, String source) {
+  public Optional<Provider> provider(String org, String source) {
     return Optional.ofNullable(entries.get(org)).map(entry -> entry.providers().get(source));
   }
 
+  /** Returns the provider of a URL; empty unless it is a configured custom source. */
+  public Optional<CustomProvider> customProvider(String org, String source) {
+    return CustomSources.isCustom(source)
+        ? provider(org, source).map(CustomProvider.class::cast)
+        : Optional.empty();
+  }
+
   /** Returns the maximum size of a body: 25 MiB for up to 10 secrets, down to 1 MiB for 250. */
-  int maxBodyBytes(String org, String source) {
+  public int maxBodyBytes(String org, String source) {
     int secrets = Math.max(1, secrets(org, source).size());
     return Math.min(Topics.MAX_BODY_BYTES, MAX_HASHED_BYTES / secrets);
   }
@@ -154,19 +169,8 @@ public final class OrganisationRegistry {
     return match;
   }
 
-  /** Applies the rate limit. Returns the time to wait if it is exceeded. */
-  Optional<Duration> takeToken(String org) {
-    return Optional.ofNullable(entries.get(org)).flatMap(Entry::bucket).flatMap(TokenBucket::take);
-  }
-
-  /**
-   * Counts the additional events of a batch against the rate limit, after the request itself has
-   * passed it.
-   */
-  void charge(String org, int events) {
-    Optional.ofNullable(entries.get(org))
-        .flatMap(Entry::bucket)
-        .ifPresent(bucket -> bucket.charge(events));
+  Optional<TokenBucket> rateLimit(String org) {
+    return Optional.ofNullable(entries.get(org)).flatMap(Entry::bucket);
   }
 
   /** Describes the refused deliveries since the gateway started. */

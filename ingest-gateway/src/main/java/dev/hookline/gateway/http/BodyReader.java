@@ -3,6 +3,7 @@ package dev.hookline.gateway.http;
 import dev.hookline.contract.Topics;
 import dev.hookline.gateway.limit.InFlightLimiter;
 import dev.hookline.gateway.limit.InFlightLimiter.Permit;
+import dev.hookline.gateway.respond.EarlyResponse;
 import dev.hookline.gateway.respond.Problem;
 import dev.hookline.gateway.respond.WebhookResponse;
 import jakarta.servlet.ReadListener;
@@ -11,7 +12,6 @@ import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
@@ -42,7 +42,7 @@ final class BodyReader implements ReadListener {
   private static final ThreadLocal<byte[]> SCRATCH =
       ThreadLocal.withInitial(() -> new byte[INITIAL_BUFFER_BYTES]);
 
-  private final CompletableFuture<BodyReadResult> result = new CompletableFuture<>();
+  private final CompletableFuture<byte[]> result = new CompletableFuture<>();
   private final ServletInputStream in;
 
   /** Null if the body is only discarded. */
@@ -54,7 +54,7 @@ final class BodyReader implements ReadListener {
 
   private byte[] buffer = new byte[0];
   private int size;
-  private WebhookResponse rejection;
+  private EarlyResponse rejection;
   private long discarded;
   private boolean done;
   private ScheduledFuture<?> timeoutTask;
@@ -77,8 +77,9 @@ final class BodyReader implements ReadListener {
    *
    * @param permit holds the body's memory; the caller releases it, unless the body is rejected
    * @param timeout how long reading the whole body may take
+   * @return the body, or a future that fails with an {@link EarlyResponse}
    */
-  static CompletableFuture<BodyReadResult> read(
+  static CompletableFuture<byte[]> read(
       HttpServletRequest request,
       Permit permit,
       int maxBytes,
@@ -87,29 +88,37 @@ final class BodyReader implements ReadListener {
       throws IOException {
     BodyReader reader = new BodyReader(request, permit, maxBytes, timer);
     synchronized (reader) {
-      reader.scheduleTimeout(timeout, timedOut(timeout));
+      reader.scheduleTimeout(timeout, () -> reader.end(timedOut(timeout)));
     }
     permit.onEviction(reader::evict);
     reader.in.setReadListener(reader);
     return reader.result;
   }
 
-  /** Reads and discards a body, then completes with {@code response}. */
-  static CompletableFuture<BodyReadResult> discard(
-      HttpServletRequest request, ScheduledExecutorService timer, WebhookResponse response)
-      throws IOException {
-    BodyReader reader = new BodyReader(request, null, 0, timer);
-    synchronized (reader) {
-      reader.reject(response);
+  /**
+   * Completes with the refusal's response. The body is read and discarded first, unless it is empty
+   * or the sender is still waiting for {@code 100-continue}.
+   */
+  static CompletableFuture<WebhookResponse> discard(
+      HttpServletRequest request, ScheduledExecutorService timer, EarlyResponse refusal) {
+    if (request.getHeader("Expect") != null || request.getContentLengthLong() == 0) {
+      return CompletableFuture.completedFuture(refusal.response());
     }
-    reader.in.setReadListener(reader);
-    return reader.result;
+    try {
+      BodyReader reader = new BodyReader(request, null, 0, timer);
+      synchronized (reader) {
+        reader.reject(refusal);
+      }
+      reader.in.setReadListener(reader);
+      return reader.result.handle((never, error) -> refusal.response());
+    } catch (IOException e) {
+      return CompletableFuture.failedFuture(e);
+    }
   }
 
   @Override
   public void onDataAvailable() throws IOException {
-    BodyReadResult finished = null;
-    while (finished == null) {
+    while (true) {
       // Hold the lock for one read at a time, so that an eviction or a timeout does not have to
       // wait until a long body has been read.
       synchronized (this) {
@@ -120,59 +129,49 @@ final class BodyReader implements ReadListener {
             size < buffer.length
                 ? in.read(buffer, size, buffer.length - size)
                 : in.read(SCRATCH.get());
-        finished = count < 0 ? finish() : onBytesRead(count);
+        if (count >= 0) {
+          onBytesRead(count);
+        }
+        if (count < 0 || discarded > MAX_DISCARDED_BYTES) {
+          break;
+        }
       }
     }
-    complete(finished);
+    onAllDataRead();
   }
 
   @Override
   public void onAllDataRead() {
-    BodyReadResult finished;
-    synchronized (this) {
-      finished = done ? null : finish();
-    }
-    complete(finished);
+    end(null);
   }
 
   @Override
   public void onError(Throwable error) {
-    BodyReadResult finished;
-    synchronized (this) {
-      WebhookResponse response =
-          error instanceof TimeoutException
-              ? WebhookResponse.problem(Problem.SLOW_BODY, "the connection was idle for too long")
-              : WebhookResponse.problem(
-                  Problem.INTERRUPTED,
-                  "the body is shorter than declared, or its chunks are malformed");
-      finished =
-          done ? null : end(new BodyReadResult.Rejected(rejection == null ? response : rejection));
-    }
-    complete(finished);
+    end(
+        error instanceof TimeoutException
+            ? new EarlyResponse(Problem.SLOW_BODY, "the connection was idle for too long")
+            : new EarlyResponse(
+                Problem.INTERRUPTED,
+                "the body is shorter than declared, or its chunks are malformed"));
   }
 
   /**
    * Records that {@code count} bytes were read into the buffer, or into {@link #SCRATCH} if the
-   * buffer is full. Returns the result if reading has ended, otherwise null.
+   * buffer is full.
    */
-  private BodyReadResult onBytesRead(int count) {
+  private void onBytesRead(int count) {
     if (rejection != null) {
       discarded += count;
-      return discarded > MAX_DISCARDED_BYTES ? end(new BodyReadResult.Rejected(rejection)) : null;
-    }
-    if (size < buffer.length) {
+    } else if (size < buffer.length) {
       size += count;
-      return null;
-    }
-    if (size + count > maxBytes) {
+    } else if (size + count > maxBytes) {
       reject(tooLarge(maxBytes));
     } else if (!growTo(size + count)) {
-      reject(WebhookResponse.busy());
+      reject(EarlyResponse.busy());
     } else {
       System.arraycopy(SCRATCH.get(), 0, buffer, size, count);
       size += count;
     }
-    return null;
   }
 
   /**
@@ -195,29 +194,18 @@ final class BodyReader implements ReadListener {
     return true;
   }
 
-  private BodyReadResult finish() {
-    if (rejection != null) {
-      return end(new BodyReadResult.Rejected(rejection));
-    }
-    boolean kept = (size == buffer.length || resize(size)) && permit.markBodyComplete();
-    return end(
-        kept
-            ? new BodyReadResult.Complete(buffer)
-            : new BodyReadResult.Rejected(WebhookResponse.busy()));
-  }
-
   private synchronized void evict() {
     if (!done && rejection == null) {
-      reject(WebhookResponse.busy());
+      reject(EarlyResponse.busy());
     }
   }
 
-  private void reject(WebhookResponse response) {
-    rejection = response;
+  private void reject(EarlyResponse refusal) {
+    rejection = refusal;
     buffer = new byte[0];
     size = 0;
     releaseMemory();
-    scheduleTimeout(DISCARD_TIMEOUT, response);
+    scheduleTimeout(DISCARD_TIMEOUT, () -> end(refusal));
   }
 
   private void releaseMemory() {
@@ -226,54 +214,45 @@ final class BodyReader implements ReadListener {
     }
   }
 
-  private BodyReadResult end(BodyReadResult body) {
-    done = true;
-    buffer = new byte[0];
-    if (timeoutTask != null) {
-      timeoutTask.cancel(false);
-    }
-    return body;
-  }
-
-  private void scheduleTimeout(Duration timeout, WebhookResponse response) {
-    if (timeoutTask != null) {
-      timeoutTask.cancel(false);
-    }
-    boolean whileDiscarding = rejection != null;
-    timeoutTask =
-        timer.schedule(
-            () -> timeOut(response, whileDiscarding), timeout.toNanos(), TimeUnit.NANOSECONDS);
-  }
-
-  private void timeOut(WebhookResponse response, boolean whileDiscarding) {
-    BodyReadResult finished;
-    synchronized (this) {
-      boolean superseded = !whileDiscarding && rejection != null;
-      finished = done || superseded ? null : end(new BodyReadResult.Rejected(response));
-    }
-    complete(finished);
-  }
-
-  private void complete(BodyReadResult body) {
-    if (body != null) {
-      if (body instanceof BodyReadResult.Rejected) {
-        releaseMemory();
-      }
-      result.complete(body);
-    }
-  }
-
   /**
-   * Rejects a body whose Content-Length exceeds the limit. Other bodies are checked while reading.
+   * Stops reading and completes the result, unless that has happened already.
+   *
+   * @param error null if the whole body has arrived; an earlier rejection takes precedence
    */
-  static Optional<WebhookResponse> validateContentLength(HttpServletRequest request, int maxBytes) {
-    return request.getContentLengthLong() > maxBytes
-        ? Optional.of(tooLarge(maxBytes))
-        : Optional.empty();
+  private void end(@Nullable EarlyResponse error) {
+    EarlyResponse refusal;
+    byte[] body;
+    synchronized (this) {
+      if (done) {
+        return;
+      }
+      refusal = rejection == null ? error : rejection;
+      if (refusal == null
+          && !((size == buffer.length || resize(size)) && permit.markBodyComplete())) {
+        refusal = EarlyResponse.busy();
+      }
+      done = true;
+      timeoutTask.cancel(false);
+      body = buffer;
+      buffer = new byte[0];
+    }
+    if (refusal == null) {
+      result.complete(body);
+    } else {
+      releaseMemory();
+      result.completeExceptionally(refusal);
+    }
   }
 
-  private static WebhookResponse tooLarge(int maxBytes) {
-    return WebhookResponse.problem(
+  private void scheduleTimeout(Duration timeout, Runnable action) {
+    if (timeoutTask != null) {
+      timeoutTask.cancel(false);
+    }
+    timeoutTask = timer.schedule(action, timeout.toNanos(), TimeUnit.NANOSECONDS);
+  }
+
+  static EarlyResponse tooLarge(int maxBytes) {
+    return new EarlyResponse(
         Problem.TOO_LARGE,
         "the body is larger than the limit of "
             + maxBytes
@@ -282,8 +261,8 @@ final class BodyReader implements ReadListener {
                 : " bytes; configure fewer secrets for this source to raise it"));
   }
 
-  private static WebhookResponse timedOut(Duration timeout) {
-    return WebhookResponse.problem(
+  private static EarlyResponse timedOut(Duration timeout) {
+    return new EarlyResponse(
         Problem.SLOW_BODY,
         "the body was not received within " + timeout.toMillis() + " ms; send again");
   }

@@ -78,14 +78,21 @@ public final class GatewayServer implements AutoCloseable {
             new ThreadPoolExecutor.CallerRunsPolicy());
     metrics.registerInFlight(requests);
     organisations = new OrganisationRegistry(config.organisations(), metrics);
-    Authenticator validator = new Authenticator(organisations);
+    Authenticator authenticator = new Authenticator(organisations);
     RecordLimit recordLimit = new RecordLimit(config.kafka().maxRecordSize());
     MonthLimit months = new MonthLimit(System::nanoTime);
     WebhookHandler handler =
-        new WebhookHandler(validator, recordLimit, claims, publisher, writers, metrics, months);
+        new WebhookHandler(authenticator, recordLimit, claims, publisher, writers, metrics, months);
     WebhookEndpoint endpoint =
         new WebhookEndpoint(
-            validator, handler, requests, limits.requestTimeout(), clock, timer, metrics);
+            organisations,
+            authenticator,
+            handler,
+            requests,
+            limits.requestTimeout(),
+            clock,
+            timer,
+            metrics);
     server =
         HttpServers.create(
             config.listen(), THREADS, javalin -> configure(javalin, config, endpoint, metrics));
@@ -206,7 +213,7 @@ public final class GatewayServer implements AutoCloseable {
     writers.shutdown();
   }
 
-  public static Thread daemon(Runnable task, String name) {
+  private static Thread daemon(Runnable task, String name) {
     Thread thread = new Thread(task, name);
     thread.setDaemon(true);
     return thread;

@@ -3,18 +3,21 @@ package dev.hookline.gateway.http;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.hookline.gateway.authenticate.Authenticator;
-import dev.hookline.gateway.authenticate.HandshakeResponder;
+import dev.hookline.gateway.authenticate.OrganisationRegistry;
 import dev.hookline.gateway.limit.Deadline;
 import dev.hookline.gateway.limit.InFlightLimiter;
 import dev.hookline.gateway.limit.InFlightLimiter.Permit;
 import dev.hookline.gateway.metrics.GatewayMetrics;
+import dev.hookline.gateway.respond.EarlyResponse;
 import dev.hookline.gateway.respond.PendingResponse;
 import dev.hookline.gateway.respond.Problem;
 import dev.hookline.gateway.respond.WebhookResponse;
 import dev.hookline.provider.Delivery;
 import dev.hookline.provider.Provider;
 import dev.hookline.provider.RequestHeaders;
+import dev.hookline.provider.custom.CustomProvider;
 import dev.hookline.provider.custom.CustomSources;
+import dev.hookline.provider.custom.SourceDescription.HandshakeKind;
 import io.javalin.http.Context;
 import jakarta.servlet.AsyncEvent;
 import jakarta.servlet.AsyncListener;
@@ -37,7 +40,7 @@ import org.slf4j.LoggerFactory;
  * The HTTP entry point for a delivery: checks the headers, reads the body within the size and time
  * limits, passes it to {@link WebhookHandler}, and writes the response.
  */
-public final class WebhookEndpoint {
+final class WebhookEndpoint {
 
   static final String PATH = "/webhooks/{source}/{org}";
 
@@ -45,7 +48,7 @@ public final class WebhookEndpoint {
    * The challenge for HTTP Basic authentication. Some senders, such as Amazon SNS, send their
    * password only after they have received it.
    */
-  public static final String BASIC = "Basic realm=\"hookline\"";
+  private static final String BASIC = "Basic realm=\"hookline\"";
 
   private static final Logger LOG = LoggerFactory.getLogger(WebhookEndpoint.class);
 
@@ -55,7 +58,8 @@ public final class WebhookEndpoint {
    */
   private static final Duration RESERVED_FOR_PUBLISHING = Duration.ofSeconds(2);
 
-  private final Authenticator validator;
+  private final OrganisationRegistry organisations;
+  private final Authenticator authenticator;
   private final WebhookHandler handler;
   private final InFlightLimiter requests;
   private final Duration requestTimeout;
@@ -64,14 +68,16 @@ public final class WebhookEndpoint {
   private final GatewayMetrics metrics;
 
   WebhookEndpoint(
-      Authenticator validator,
+      OrganisationRegistry organisations,
+      Authenticator authenticator,
       WebhookHandler handler,
       InFlightLimiter requests,
       Duration requestTimeout,
       Clock clock,
       ScheduledExecutorService timer,
       GatewayMetrics metrics) {
-    this.validator = validator;
+    this.organisations = organisations;
+    this.authenticator = authenticator;
     this.handler = handler;
     this.requests = requests;
     this.requestTimeout = requestTimeout;
@@ -91,27 +97,65 @@ public final class WebhookEndpoint {
     context.future(
         () ->
             process(context, source, urlEventType, deadline, receivedAt)
-                .exceptionally(WebhookEndpoint::internalError)
+                .exceptionally(WebhookHandler::responseTo)
                 .thenAccept(response -> write(context, source, response, receivedAt, deadline)));
   }
 
   /** Handles a delivery to a URL to which an SDK has appended a path. */
   void handleWithSuffix(Context context) {
     String source = context.pathParam("source");
-    if (validator.acceptsPathSuffix(
-        context.pathParam("org"), source, context.pathParam("suffix"))) {
+    String suffix = context.pathParam("suffix");
+    String path = "/" + (suffix.endsWith("/") ? suffix.substring(0, suffix.length() - 1) : suffix);
+    if (organisations
+        .customProvider(context.pathParam("org"), source)
+        .filter(provider -> provider.description().pathSuffix().contains(path))
+        .isPresent()) {
       handle(context, source, "");
     } else {
       context.status(Problem.NOT_FOUND.status());
     }
   }
 
-  /** Handles a GET or HEAD. */
+  /**
+   * Handles a GET or HEAD. For a custom source, the response is 404 if and only if a POST would get
+   * 404, so a probe reveals nothing that a POST does not.
+   */
   void handleProbe(Context context) {
-    HandshakeResponder.answerProbe(context, validator, clock.instant());
+    String source = context.pathParam("source");
+    String org = context.pathParam("org");
+    context.header("Connection", "close").header("X-Content-Type-Options", "nosniff");
+    Optional<CustomProvider> provider = organisations.customProvider(org, source);
+    if (provider.isEmpty()) {
+      context.status(CustomSources.isCustom(source) ? 404 : 405);
+      return;
+    }
+    HandshakeKind kind = provider.get().description().handshake().orElse(null);
+    Optional<String> metaChallenge = queryParameter(context, "hub.challenge");
+    String oktaChallenge = context.header("X-Okta-Verification-Challenge");
+    if (kind == HandshakeKind.META && metaChallenge.isPresent()) {
+      if (metaChallenge.get().matches("\\d{1,64}")) {
+        context.contentType("text/plain").result(metaChallenge.get());
+      } else {
+        setResult(
+            context,
+            WebhookResponse.problem(Problem.UNIDENTIFIED, "hub.challenge must be 1 to 64 digits"));
+      }
+    } else if (kind == HandshakeKind.OKTA && oktaChallenge != null) {
+      try {
+        // A wrong token must fail the handshake, as it would fail every later delivery.
+        authenticator.checkHeaders(org, source, headers(context), clock.instant());
+        setResult(context, WebhookResponse.handshake("verification", oktaChallenge));
+      } catch (EarlyResponse e) {
+        setResult(context.header("WWW-Authenticate", BASIC), e.response());
+      }
+    }
   }
 
-  public static RequestHeaders headers(Context context) {
+  private static void setResult(Context context, WebhookResponse response) {
+    context.status(response.status()).contentType(response.contentType()).result(response.json());
+  }
+
+  private static RequestHeaders headers(Context context) {
     return new RequestHeaders() {
       @Override
       public Optional<String> first(String name) {
@@ -132,7 +176,7 @@ public final class WebhookEndpoint {
    * contain one. For a malformed value the result is empty, because an exception would write the
    * token to the log.
    */
-  public static Optional<String> queryParameter(Context context, String name) {
+  private static Optional<String> queryParameter(Context context, String name) {
     try {
       return Stream.ofNullable(context.queryString())
           .flatMap(query -> Stream.of(query.split("&")))
@@ -160,80 +204,56 @@ public final class WebhookEndpoint {
     }
   }
 
-  /**
-   * Reads and handles a request. The headers are checked before a permit is taken, so a request
-   * with invalid headers cannot evict another request.
-   */
   private CompletableFuture<WebhookResponse> process(
       Context context, String source, String urlEventType, Deadline deadline, Instant receivedAt) {
     String org = context.pathParam("org");
     RequestHeaders headers = headers(context);
-    int maxBodyBytes = validator.maxBodyBytes(source, org);
+    int maxBodyBytes = organisations.maxBodyBytes(org, source);
     try {
-      if (requests.isDraining()) {
-        return reject(
-            context,
-            WebhookResponse.problem(Problem.BUSY, "the gateway is stopping; send again later"));
-      }
-      Optional<WebhookResponse> rejection =
-          validator
-              .validateHeaders(source, org, headers, receivedAt)
-              .filter(
-                  any ->
-                      !validator.mayBeHandshake(source, org, context.req().getContentLengthLong()))
-              .or(() -> BodyReader.validateContentLength(context.req(), maxBodyBytes));
-      Permit permit = rejection.isPresent() ? null : requests.tryEnter().orElse(null);
-      if (permit == null) {
-        return reject(context, rejection.orElseGet(WebhookResponse::busy));
-      }
-      context.req().getAsyncContext().addListener(new ExitWhenComplete(permit));
+      Permit permit = admit(context, source, headers, receivedAt, maxBodyBytes);
       Duration timeout = deadline.remaining().minus(RESERVED_FOR_PUBLISHING);
       return BodyReader.read(context.req(), permit, maxBodyBytes, timer, timeout)
           .thenCompose(
               body -> {
-                if (body instanceof BodyReadResult.Rejected rejected) {
-                  return CompletableFuture.completedFuture(rejected.response());
-                }
-                byte[] bytes = ((BodyReadResult.Complete) body).bytes();
                 Delivery delivery =
-                    new Delivery(org, source, headers, bytes, receivedAt, urlEventType);
-                return dispatch(delivery, deadline, permit);
+                    new Delivery(org, source, headers, body, receivedAt, urlEventType);
+                PendingResponse pending = handler.handle(delivery, permit, deadline);
+                var unused =
+                    pending.bodyReleased().whenComplete((nothing, error) -> permit.releaseAll());
+                return pending.response();
               });
+    } catch (EarlyResponse e) {
+      return BodyReader.discard(context.req(), timer, e);
     } catch (IOException e) {
       return CompletableFuture.failedFuture(e);
     }
   }
 
-  private CompletableFuture<WebhookResponse> dispatch(
-      Delivery delivery, Deadline deadline, Permit permit) {
-    PendingResponse pending;
-    try {
-      pending = handler.handle(delivery, permit, deadline);
-    } catch (RuntimeException e) {
-      permit.releaseAll();
-      throw e;
-    }
-    var unused = pending.bodyReleased().whenComplete((nothing, error) -> permit.releaseAll());
-    return pending
-        .response()
-        .whenComplete(
-            (response, error) -> {
-              if (error == null && response.isStored()) {
-                metrics.recordStored(delivery.org(), delivery.source(), delivery.receivedAt());
-              }
-            });
-  }
-
   /**
-   * Rejects a request before its body is read. The body is read and discarded first, unless it is
-   * empty or the sender is still waiting for {@code 100-continue}.
+   * Decides whether to read the body. The headers are checked before a permit is taken, so a
+   * request with invalid headers cannot evict another request.
    */
-  private CompletableFuture<WebhookResponse> reject(Context context, WebhookResponse response)
-      throws IOException {
-    if (context.header("Expect") != null || context.req().getContentLengthLong() == 0) {
-      return CompletableFuture.completedFuture(response);
+  private Permit admit(
+      Context context, String source, RequestHeaders headers, Instant receivedAt, int maxBodyBytes)
+      throws EarlyResponse {
+    if (requests.isDraining()) {
+      throw new EarlyResponse(Problem.BUSY, "the gateway is stopping; send again later");
     }
-    return BodyReader.discard(context.req(), timer, response).thenApply(discarded -> response);
+    String org = context.pathParam("org");
+    long contentLength = context.req().getContentLengthLong();
+    try {
+      authenticator.checkHeaders(org, source, headers, receivedAt);
+    } catch (EarlyResponse e) {
+      if (!authenticator.mayBeHandshake(org, source, contentLength)) {
+        throw e;
+      }
+    }
+    if (contentLength > maxBodyBytes) {
+      throw BodyReader.tooLarge(maxBodyBytes);
+    }
+    Permit permit = requests.tryEnter().orElseThrow(EarlyResponse::busy);
+    context.req().getAsyncContext().addListener(new ExitWhenComplete(permit));
+    return permit;
   }
 
   private void write(
@@ -242,29 +262,26 @@ public final class WebhookEndpoint {
       WebhookResponse response,
       Instant receivedAt,
       Deadline deadline) {
-    context.status(response.status()).contentType(response.contentType()).result(response.json());
+    setResult(context, response);
     response
         .retryAfter()
         .ifPresent(time -> context.header("Retry-After", Long.toString(time.toSeconds())));
     if (!response.keepAlive() || requests.isDraining()) {
       context.header("Connection", "close");
     }
-    Optional<Provider> provider = validator.provider(context.pathParam("org"), source);
+    Optional<Provider> provider = organisations.provider(context.pathParam("org"), source);
     if (response.status() == 401 && provider.filter(Provider::usesBearerToken).isPresent()) {
       context.header("WWW-Authenticate", CustomSources.isCustom(source) ? BASIC : "Bearer");
     }
     if (response.status() >= 400) {
       metrics.refusals.record(context.pathParam("org"), source, response, receivedAt);
+    } else if (response.isStored()) {
+      metrics.recordStored(context.pathParam("org"), source, receivedAt);
     }
     // Only use configured names as the label, so that senders cannot create new time series.
     String label = provider.map(Provider::name).orElse("unknown");
     metrics.recordResponse(label, response, requestTimeout.minus(deadline.remaining()));
     LOG.debug("received at {}, responded {} {}", receivedAt, response.status(), response.label());
-  }
-
-  private static WebhookResponse internalError(Throwable error) {
-    LOG.error("failed to handle a delivery", error);
-    return WebhookResponse.internalError();
   }
 
   /** Counts a request as in flight until its response is written. */

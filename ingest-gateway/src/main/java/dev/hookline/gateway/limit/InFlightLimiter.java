@@ -1,5 +1,6 @@
 package dev.hookline.gateway.limit;
 
+import dev.hookline.gateway.respond.EarlyResponse;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -150,6 +151,13 @@ public final class InFlightLimiter {
       }
       evicted.forEach(permit -> permit.onEviction.run());
       return true;
+    }
+
+    /** Like {@link #reserve(long)}, but refuses the delivery instead of returning false. */
+    public void reserveOrRefuse(long bytes) throws EarlyResponse {
+      if (!reserve(bytes)) {
+        throw EarlyResponse.busy();
+      }
     }
 
     /** Releases {@code bytes} of memory, but no more than this request has reserved. */

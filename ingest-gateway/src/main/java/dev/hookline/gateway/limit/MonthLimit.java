@@ -1,20 +1,19 @@
 package dev.hookline.gateway.limit;
 
-import dev.hookline.contract.WebhookRecord;
+import dev.hookline.gateway.respond.EarlyResponse;
 import dev.hookline.gateway.respond.Problem;
 import dev.hookline.gateway.respond.WebhookResponse;
-import dev.hookline.provider.WebhookNormalizer;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.YearMonth;
 import java.time.ZoneOffset;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 
 /**
  * Limits the number of different months in the event times that an organisation sends within a
@@ -67,32 +66,32 @@ public final class MonthLimit {
   }
 
   /**
-   * Admits either all records of a request or none. A refused request does not count against the
-   * limit.
-   *
-   * @return an error response, or empty if the records are admitted
+   * Admits either all event times of a request or none. A refused request does not count against
+   * the limit.
    */
-  public Optional<WebhookResponse> admit(String org, List<WebhookRecord> records) {
-    Set<YearMonth> months = new HashSet<>();
-    records.forEach(record -> limitedMonth(record).ifPresent(months::add));
+  public void admit(String org, List<Instant> times, Instant receivedAt) throws EarlyResponse {
+    YearMonth current = monthOf(receivedAt);
+    Set<YearMonth> months =
+        times.stream()
+            .map(MonthLimit::monthOf)
+            .filter(month -> month.isAfter(current) || !month.isAfter(current.minusYears(1)))
+            .collect(Collectors.toSet());
     if (months.size() > MAX_MONTHS) {
-      return Optional.of(
+      throw new EarlyResponse(
+          Problem.TOO_LARGE,
+          ("the batch has times in %d different months besides the last twelve, and the limit"
+                  + " is %d; send at most ten years in a batch, or correct the source's 'time'")
+              .formatted(months.size(), MAX_MONTHS));
+    }
+    if (!months.isEmpty() && !tryAdd(org, months)) {
+      throw new EarlyResponse(
           WebhookResponse.problem(
-              Problem.TOO_LARGE,
-              ("the batch has times in %d different months besides the last twelve, and the limit"
-                      + " is %d; send at most ten years in a batch, or correct the source's 'time'")
-                  .formatted(months.size(), MAX_MONTHS)));
+              Problem.TOO_MANY_MONTHS,
+              ("besides the last twelve months, the events of '%s' may have times in %d months at"
+                      + " once, or in %d continuously; send again in %d s, and sort a backfill by time")
+                  .formatted(org, MAX_MONTHS, MAX_MONTHS / SUSTAINED_WEIGHT, WINDOW.toSeconds()),
+              Optional.of(WINDOW)));
     }
-    if (months.isEmpty() || tryAdd(org, months)) {
-      return Optional.empty();
-    }
-    return Optional.of(
-        WebhookResponse.problem(
-            Problem.TOO_MANY_MONTHS,
-            ("besides the last twelve months, the events of '%s' may have times in %d months at"
-                    + " once, or in %d continuously; send again in %d s, and sort a backfill by time")
-                .formatted(org, MAX_MONTHS, MAX_MONTHS / SUSTAINED_WEIGHT, WINDOW.toSeconds()),
-            Optional.of(WINDOW)));
   }
 
   private synchronized boolean tryAdd(String org, Set<YearMonth> months) {
@@ -107,13 +106,6 @@ public final class MonthLimit {
     }
     usagesByOrg.put(org, usages);
     return true;
-  }
-
-  private static Optional<YearMonth> limitedMonth(WebhookRecord record) {
-    YearMonth current = monthOf(record.receivedAt());
-    return WebhookNormalizer.payloadTime(record)
-        .map(MonthLimit::monthOf)
-        .filter(month -> month.isAfter(current) || !month.isAfter(current.minusYears(1)));
   }
 
   private static YearMonth monthOf(Instant time) {

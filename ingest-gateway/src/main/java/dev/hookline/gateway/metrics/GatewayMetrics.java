@@ -2,7 +2,6 @@ package dev.hookline.gateway.metrics;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.hookline.gateway.authenticate.OrganisationRegistry;
 import dev.hookline.gateway.claim.ClaimOutcome;
 import dev.hookline.gateway.limit.InFlightLimiter;
 import dev.hookline.gateway.publish.PublishOutcome;
@@ -10,7 +9,6 @@ import dev.hookline.gateway.respond.WebhookResponse;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MultiGauge;
-import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.Timer;
 import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
 import io.micrometer.core.instrument.binder.system.ProcessorMetrics;
@@ -18,7 +16,6 @@ import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -93,13 +90,8 @@ public final class GatewayMetrics {
   }
 
   /** Replaces the gauges that show when each secret last matched. */
-  public void registerSecrets(List<OrganisationRegistry.SecretUsage> secrets) {
-    List<MultiGauge.Row<?>> rows = new ArrayList<>();
-    for (OrganisationRegistry.SecretUsage usage : secrets) {
-      Tags tags = Tags.of("org", usage.org(), "source", usage.source(), "secret", usage.label());
-      rows.add(MultiGauge.Row.of(tags, usage.lastMatch(), millis -> millis.get() / 1e3));
-    }
-    secretMatches.register(rows, true);
+  public void registerSecrets(List<MultiGauge.Row<AtomicLong>> rows) {
+    secretMatches.register(List.copyOf(rows), true);
   }
 
   /**

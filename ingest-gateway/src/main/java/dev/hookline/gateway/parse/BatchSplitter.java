@@ -22,7 +22,7 @@ import java.util.List;
  * Finds the elements of a batch in a request body, without copying them. The methods recurse into
  * nested values, which is safe because the JSON parser limits the nesting depth.
  */
-public final class BatchSplitter {
+final class BatchSplitter {
 
   static final int MAX_ELEMENTS = 10_000;
 
@@ -35,7 +35,7 @@ public final class BatchSplitter {
   private final List<Slice> elements = new ArrayList<>();
 
   /** The byte range of an element in the body. The end is exclusive. */
-  public record Slice(int start, int end) {
+  record Slice(int start, int end) {
 
     /** Copies the element. A payload must be an object, so any other value is wrapped in one. */
     byte[] payload(byte[] body) {
@@ -54,7 +54,7 @@ public final class BatchSplitter {
   }
 
   /** Validates the whole body, and returns the elements at the path {@code each}. */
-  public static List<Slice> split(byte[] body, String each) throws EarlyResponse {
+  static List<Slice> split(byte[] body, String each) throws EarlyResponse {
     // Windows tools may start a file with a byte order mark. Overwrite it with spaces instead of
     // removing it, so that the byte offsets stay the same.
     if (Arrays.equals(body, 0, Math.min(body.length, BOM.length), BOM, 0, BOM.length)) {

@@ -14,7 +14,6 @@ import dev.hookline.contract.Topics;
 import dev.hookline.gateway.limit.InFlightLimiter.Permit;
 import dev.hookline.gateway.respond.EarlyResponse;
 import dev.hookline.gateway.respond.Problem;
-import dev.hookline.gateway.respond.WebhookResponse;
 import dev.hookline.provider.Delivery;
 import dev.hookline.provider.custom.CustomProvider;
 import dev.hookline.provider.custom.Redaction;
@@ -33,7 +32,7 @@ import java.util.zip.ZipException;
  * Decodes the body of a custom source's delivery after it has been authenticated: decompresses
  * gzip, and converts a binary CloudEvent or a form with plain fields to JSON.
  */
-public final class BodyDecoder {
+final class BodyDecoder {
 
   private static final int MAX_FORM_BYTES = 1024 * 1024;
 
@@ -44,12 +43,12 @@ public final class BodyDecoder {
 
   private BodyDecoder() {}
 
-  public static Delivery decode(CustomProvider provider, Delivery received, Permit permit)
+  static Delivery decode(CustomProvider provider, Delivery received, Permit permit)
       throws EarlyResponse {
     Delivery delivery =
-        isGzip(received) ? received.withBody(inflate(received.body(), permit)) : received;
+        received.isGzip() ? received.withBody(inflate(received.body(), permit)) : received;
     if (provider.description().cloudEvents() && BinaryCloudEvent.isBinary(delivery.headers())) {
-      reserve(permit, BinaryCloudEvent.MEMORY_FACTOR * delivery.body().length);
+      permit.reserveOrRefuse(BinaryCloudEvent.MEMORY_FACTOR * delivery.body().length);
       boolean encodesText = provider.redaction().filter(Redaction::removesEncodedData).isPresent();
       return delivery.withBody(BinaryCloudEvent.toJson(delivery, encodesText));
     }
@@ -60,19 +59,11 @@ public final class BodyDecoder {
     return isFlatForm ? delivery.withBody(formToJson(delivery, permit)) : delivery;
   }
 
-  public static boolean isGzip(Delivery delivery) {
-    return delivery
-        .headers()
-        .first("Content-Encoding")
-        .filter("gzip"::equalsIgnoreCase)
-        .isPresent();
-  }
-
   /**
    * Returns whether the body is JSON or a form. If the source authenticates with a token, the body
    * must also look like a form, because curl labels JSON as a form by default.
    */
-  public static ContentType contentType(CustomProvider provider, Delivery delivery) {
+  static ContentType contentType(CustomProvider provider, Delivery delivery) {
     if (provider.description().each().isPresent()
         || (provider.usesBearerToken() && !JsonBody.startsLikeForm(delivery.body()))) {
       return ContentType.JSON;
@@ -96,7 +87,7 @@ public final class BodyDecoder {
         throw tooLarge("the inflated body", Topics.MAX_BODY_BYTES);
       }
       counted.validateEnd();
-      reserve(permit, size);
+      permit.reserveOrRefuse(size);
       byte[] inflated = new byte[(int) size];
       in.readNBytes(inflated, 0, inflated.length);
       return inflated;
@@ -117,7 +108,7 @@ public final class BodyDecoder {
     if (body.length > MAX_FORM_BYTES) {
       throw tooLarge("the form", MAX_FORM_BYTES);
     }
-    reserve(permit, FORM_MEMORY_FACTOR * body.length);
+    permit.reserveOrRefuse(FORM_MEMORY_FACTOR * body.length);
     try {
       if (decodeExactly(JsonBody.percentDecode(body, 0, body.length), UTF_8).isPresent()) {
         return readFields(body, UTF_8).toString().getBytes(UTF_8);
@@ -179,12 +170,6 @@ public final class BodyDecoder {
   static Optional<String> decodeExactly(byte[] bytes, Charset charset) {
     return Optional.of(new String(bytes, charset))
         .filter(text -> Arrays.equals(text.getBytes(charset), bytes));
-  }
-
-  private static void reserve(Permit permit, long bytes) throws EarlyResponse {
-    if (!permit.reserve(bytes)) {
-      throw new EarlyResponse(WebhookResponse.busy());
-    }
   }
 
   private static EarlyResponse tooLarge(String subject, int limit) {

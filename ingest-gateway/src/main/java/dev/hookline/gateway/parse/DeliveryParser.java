@@ -9,12 +9,19 @@ import dev.hookline.contract.JsonBody;
 import dev.hookline.contract.MalformedBodyException;
 import dev.hookline.contract.RecordLimit;
 import dev.hookline.contract.WebhookRecord;
+import dev.hookline.gateway.authenticate.HandshakeResponder;
+import dev.hookline.gateway.authenticate.Source;
+import dev.hookline.gateway.limit.InFlightLimiter.Permit;
 import dev.hookline.gateway.parse.BatchSplitter.Slice;
 import dev.hookline.gateway.respond.EarlyResponse;
 import dev.hookline.gateway.respond.Problem;
+import dev.hookline.gateway.respond.WebhookResponse;
 import dev.hookline.provider.Delivery;
+import dev.hookline.provider.Identification;
 import dev.hookline.provider.Identification.Identified;
 import dev.hookline.provider.Provider;
+import dev.hookline.provider.SignatureError;
+import dev.hookline.provider.WebhookNormalizer;
 import dev.hookline.provider.custom.CustomProvider;
 import dev.hookline.provider.custom.CustomSources;
 import java.security.MessageDigest;
@@ -24,53 +31,147 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.BooleanSupplier;
 
 /**
- * Builds the Kafka records of a verified delivery. Payloads are redacted here, so nothing that
- * follows, including the content hash, sees a removed value.
+ * Builds the Kafka records of an authenticated delivery. Payloads are redacted here, so nothing
+ * that follows, including the content hash, sees a removed value.
  */
 public final class DeliveryParser {
 
-  private final RecordLimit recordLimit;
+  /** While a form is decoded, it needs this many times its size in additional memory. */
+  private static final long FORM_DECODING_FACTOR = 2;
 
-  public DeliveryParser(RecordLimit recordLimit) {
+  /** The memory that the record of one batch element needs in addition to its payload. */
+  private static final long ELEMENT_OVERHEAD_BYTES = 512;
+
+  private final RecordLimit recordLimit;
+  private final BooleanSupplier clockMayBeWrong;
+
+  public DeliveryParser(RecordLimit recordLimit, BooleanSupplier clockMayBeWrong) {
     this.recordLimit = recordLimit;
+    this.clockMayBeWrong = clockMayBeWrong;
   }
 
-  /** Builds the submission of a single event, whose body is valid and has been identified. */
-  public Submission ofEvent(
-      Provider provider, Delivery delivery, ContentType contentType, Identified identified)
+  /** Parses one event or a batch, and reserves the memory that this needs. */
+  public Submission parse(Source source, Delivery received, Permit permit) throws EarlyResponse {
+    if (!CustomSources.isCustom(received.source())) {
+      checkEncoding(received);
+      return parseEvent(source.provider(), received, declaredContentType(received), permit);
+    }
+    CustomProvider provider = (CustomProvider) source.provider();
+    if (!(received.isGzip() && provider.acceptsGzip())) {
+      checkEncoding(received);
+    }
+    Delivery delivery = BodyDecoder.decode(provider, received, permit);
+    HandshakeResponder.answerZoom(source, delivery.body());
+    if (provider.description().each().isEmpty()) {
+      return parseEvent(provider, delivery, BodyDecoder.contentType(provider, delivery), permit);
+    }
+    List<Slice> slices = BatchSplitter.split(delivery.body(), provider.description().each().get());
+    if (!permit.reserve(
+        delivery.body().length + slices.size() * ELEMENT_OVERHEAD_BYTES, slices.size() > 1)) {
+      throw EarlyResponse.busy();
+    }
+    source.rateLimit().ifPresent(limit -> limit.charge(Math.max(0, slices.size() - 1)));
+    return parseBatch(provider, delivery, slices);
+  }
+
+  private static void checkEncoding(Delivery delivery) throws EarlyResponse {
+    String encoding = delivery.headers().first("Content-Encoding").orElse("identity").strip();
+    if (!encoding.toLowerCase(Locale.ROOT).equals("identity")) {
+      throw new EarlyResponse(
+          Problem.UNSUPPORTED_MEDIA_TYPE,
+          "header Content-Encoding is not supported; send the body without an encoding");
+    }
+  }
+
+  private static ContentType declaredContentType(Delivery delivery) throws EarlyResponse {
+    Optional<ContentType> type =
+        delivery.headers().first("Content-Type").flatMap(ContentType::ofHeader);
+    if (type.isEmpty()) {
+      throw new EarlyResponse(
+          Problem.UNSUPPORTED_MEDIA_TYPE,
+          "header Content-Type must be %s or %s"
+              .formatted(ContentType.JSON.wireName(), ContentType.FORM.wireName()));
+    }
+    return type.get();
+  }
+
+  private Submission parseEvent(
+      Provider provider, Delivery delivery, ContentType contentType, Permit permit)
       throws EarlyResponse {
+    Optional<String> invalid = provider.validateBody(delivery, contentType);
+    if (invalid.isPresent()) {
+      throw invalidReport(invalid.get());
+    }
+    boolean isRedacted =
+        provider instanceof CustomProvider custom && custom.redaction().isPresent();
+    long copies =
+        (contentType == ContentType.FORM ? FORM_DECODING_FACTOR : 0) + (isRedacted ? 1 : 0);
+    if (copies > 0) {
+      permit.reserveOrRefuse(copies * delivery.body().length);
+    }
+    byte[] json = parseJson(delivery, contentType);
+    Optional<SignatureError> stale = provider.validateTimestamp(delivery, contentType);
+    if (stale.isPresent()) {
+      throw EarlyResponse.of(stale.get());
+    }
+    Identification result = provider.identify(delivery, contentType);
+    if (result instanceof Identification.Unidentified unidentified) {
+      throw new EarlyResponse(Problem.UNIDENTIFIED, unidentified.detail());
+    }
+    if (result instanceof Identification.Handshake handshake) {
+      throw new EarlyResponse(WebhookResponse.handshake(handshake.field(), handshake.value()));
+    }
+    // Redaction drops the other fields of a form, because they could contain a copy of a redacted
+    // value.
     WebhookRecord record =
-        provider instanceof CustomProvider custom && custom.redaction().isPresent()
-            ? redactedRecord(custom, delivery.withBody(json(delivery, contentType)), 0)
-            : record(delivery, contentType, identified, 0);
+        isRedacted
+            ? redactedRecord((CustomProvider) provider, delivery.withBody(json), 0)
+            : record(delivery, contentType, (Identified) result, 0);
     if (!recordLimit.fits(record)) {
       throw tooLarge("the body", record);
     }
-    return Submission.of(record, OptionalInt.empty());
+    List<Instant> times = WebhookNormalizer.payloadTime(record).stream().toList();
+    return Submission.of(provider, record, OptionalInt.empty(), times);
   }
 
   /**
-   * Returns the JSON to redact: the body itself, or the {@code payload} field of a form-encoded
-   * body. The form's other fields are dropped, because they could contain a copy of a redacted
-   * value.
+   * Refuses an invalid report, with 503 instead of 400 while the gateway's clock may be wrong. A
+   * clock that is behind makes the times in a valid report look invalid, and the sender would not
+   * retry after a 400.
    */
-  private static byte[] json(Delivery delivery, ContentType contentType) throws EarlyResponse {
+  private EarlyResponse invalidReport(String error) {
+    return clockMayBeWrong.getAsBoolean()
+        ? new EarlyResponse(
+            Problem.NOT_CONFIRMED,
+            "the report's times cannot be checked, because the gateway's clock differs from Kafka's; send it again")
+        : new EarlyResponse(Problem.INVALID_REPORT, error);
+  }
+
+  private static byte[] parseJson(Delivery delivery, ContentType contentType) throws EarlyResponse {
     try {
+      JsonBody.validate(contentType, delivery.body());
       return JsonBody.json(contentType, delivery.body());
     } catch (MalformedBodyException e) {
-      throw new EarlyResponse(Problem.MALFORMED_BODY, e.getMessage());
+      String hint =
+          CustomSources.isCustom(delivery.source())
+              ? "; a batch needs 'each' in the description"
+              : "";
+      throw new EarlyResponse(Problem.MALFORMED_BODY, e.getMessage() + hint);
     }
   }
 
   /**
-   * Builds the submission of a batch. All records are built before the first one is published, so
-   * nothing is stored if the batch is refused.
+   * Builds all records before the first one is published, so nothing is stored if the batch is
+   * refused.
    */
-  public Submission ofBatch(CustomProvider provider, Delivery batch, List<Slice> slices)
+  private Submission parseBatch(CustomProvider provider, Delivery batch, List<Slice> slices)
       throws EarlyResponse {
     List<WebhookRecord> records = new ArrayList<>();
     Map<String, String> contentHashes = new HashMap<>();
@@ -92,8 +193,10 @@ public final class DeliveryParser {
         digest.update((eventId + " " + record.contentHash()).getBytes(US_ASCII));
       }
     }
+    List<Instant> times =
+        records.stream().flatMap(record -> WebhookNormalizer.payloadTime(record).stream()).toList();
     if (records.size() == 1) {
-      return Submission.of(records.get(0), OptionalInt.of(slices.size()));
+      return Submission.of(provider, records.get(0), OptionalInt.of(slices.size()), times);
     }
     // Sort by time, because a large batch is spread over several checkpoints, and each month in a
     // checkpoint costs an insert (see MonthLimit).
@@ -101,7 +204,7 @@ public final class DeliveryParser {
     String hash = HexFormat.of().formatHex(digest.digest());
     // No source is called "batch", so this identity cannot collide with that of an event.
     EventIdentity identity = new EventIdentity(batch.org(), "batch", batch.source() + ":" + hash);
-    return new Submission(identity, hash, OptionalInt.of(slices.size()), records);
+    return new Submission(provider, identity, hash, OptionalInt.of(slices.size()), records, times);
   }
 
   /**

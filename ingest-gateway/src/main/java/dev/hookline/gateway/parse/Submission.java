@@ -4,9 +4,14 @@ import dev.hookline.contract.EventIdentity;
 import dev.hookline.contract.WebhookRecord;
 import dev.hookline.gateway.respond.Problem;
 import dev.hookline.gateway.respond.WebhookResponse;
+import dev.hookline.provider.Provider;
+import dev.hookline.provider.custom.CustomProvider;
+import dev.hookline.provider.custom.CustomSources;
 import dev.hookline.provider.custom.Redaction;
+import java.time.Instant;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.function.Predicate;
 
 /**
  * The records that a request stores under one claim: either a single event or all elements of a
@@ -16,16 +21,28 @@ import java.util.OptionalInt;
  *     Redaction#hookId hook id} if the event is redacted
  * @param elements the number of elements in the batch, or empty for a single event
  * @param records the records to publish, without the duplicates within the batch
+ * @param times the event times that the job will find in the records
  */
 public record Submission(
-    EventIdentity identity, String fingerprint, OptionalInt elements, List<WebhookRecord> records) {
+    Provider provider,
+    EventIdentity identity,
+    String fingerprint,
+    OptionalInt elements,
+    List<WebhookRecord> records,
+    List<Instant> times) {
 
   private static final int HASH_LENGTH = 64;
 
-  static Submission of(WebhookRecord record, OptionalInt elements) {
+  static Submission of(
+      Provider provider, WebhookRecord record, OptionalInt elements, List<Instant> times) {
     String redaction = record.hookId().startsWith(Redaction.HOOK_PREFIX) ? record.hookId() : "";
     return new Submission(
-        record.identity(), record.contentHash() + redaction, elements, List.of(record));
+        provider,
+        record.identity(),
+        record.contentHash() + redaction,
+        elements,
+        List.of(record),
+        times);
   }
 
   /**
@@ -43,15 +60,33 @@ public record Submission(
   }
 
   public WebhookResponse accepted() {
-    return elements.isEmpty()
-        ? WebhookResponse.accepted(identity)
-        : WebhookResponse.batch(records.size(), elements.getAsInt() - records.size());
+    return withWarnings(
+        elements.isEmpty()
+            ? WebhookResponse.accepted(identity)
+            : WebhookResponse.batch(records.size(), elements.getAsInt() - records.size()));
   }
 
   public WebhookResponse duplicate() {
-    return elements.isEmpty()
-        ? WebhookResponse.duplicate(identity)
-        : WebhookResponse.batch(0, elements.getAsInt());
+    return withWarnings(
+        elements.isEmpty()
+            ? WebhookResponse.duplicate(identity)
+            : WebhookResponse.batch(0, elements.getAsInt()));
+  }
+
+  /** Tells the sender how many of the stored events lack the time or the id that is described. */
+  private WebhookResponse withWarnings(WebhookResponse stored) {
+    if (provider instanceof CustomProvider custom && custom.description().time().isPresent()) {
+      warn(stored, "unreadable_times", record -> record.eventTime().isEmpty());
+    }
+    warn(stored, "missing_ids", record -> record.deliveryId().equals(CustomSources.MISSING_ID));
+    return stored;
+  }
+
+  private void warn(WebhookResponse stored, String field, Predicate<WebhookRecord> isAffected) {
+    long events = records.stream().filter(isAffected).count();
+    if (events > 0) {
+      stored.fields().put(field, events);
+    }
   }
 
   public WebhookResponse notStored(String state) {

@@ -1,7 +1,6 @@
 package dev.hookline.gateway.publish;
 
 import dev.hookline.contract.WebhookRecord;
-import dev.hookline.gateway.http.GatewayServer;
 import dev.hookline.gateway.limit.Deadline;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -56,7 +55,11 @@ public final class BatchWindow {
           10,
           TimeUnit.SECONDS,
           new LinkedBlockingQueue<>(),
-          task -> GatewayServer.daemon(task, "batch-window"));
+          task -> {
+            Thread thread = new Thread(task, "batch-window");
+            thread.setDaemon(true);
+            return thread;
+          });
 
   /**
    * Publishes the records of a batch, and stops early after a failure or at the deadline.

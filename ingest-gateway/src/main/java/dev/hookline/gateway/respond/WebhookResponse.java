@@ -78,11 +78,6 @@ public record WebhookResponse(
         problem.status() == 503 ? Optional.of(DEFAULT_RETRY_AFTER) : Optional.empty());
   }
 
-  /** The gateway has no permit or memory for this request. */
-  public static WebhookResponse busy() {
-    return problem(Problem.BUSY, "too many requests or bytes are in flight; send again later");
-  }
-
   /** The gateway has thrown an exception. The details are in its log. */
   public static WebhookResponse internalError() {
     return problem(Problem.INTERNAL, "internal error; send again later");
@@ -129,14 +124,6 @@ public record WebhookResponse(
   /** Returns whether the response says that the event is stored, by this or an earlier request. */
   public boolean isStored() {
     return status < 300 && !label.equals(HANDSHAKE);
-  }
-
-  /** Adds a number of stored events that the sender should be warned of, unless it is 0. */
-  public WebhookResponse withWarning(String field, long events) {
-    if (events > 0 && isStored()) {
-      fields.put(field, events);
-    }
-    return this;
   }
 
   public boolean isDuplicate() {

@@ -17,6 +17,7 @@ import dev.hookline.gateway.limit.MonthLimit;
 import dev.hookline.gateway.metrics.GatewayMetrics;
 import dev.hookline.gateway.publish.EventPublisher;
 import dev.hookline.gateway.publish.PublishOutcome;
+import dev.hookline.gateway.respond.EarlyResponse;
 import dev.hookline.provider.Delivery;
 import dev.hookline.provider.Hmac;
 import dev.hookline.provider.RequestHeaders;
@@ -81,13 +82,13 @@ class SignedTextPropertyTest implements EventPublisher {
 
   private final GatewayMetrics metrics = new GatewayMetrics();
   private final OrganisationRegistry organisations = new OrganisationRegistry(Map.of(), metrics);
-  private final Authenticator validator = new Authenticator(organisations);
+  private final Authenticator authenticator = new Authenticator(organisations);
   private final ClaimService claims =
       new ClaimService(
           new InMemoryIdempotencyStore(Clock.systemUTC(), ClaimTtls.DEFAULT), Optional::empty);
   private final WebhookHandler handler =
       new WebhookHandler(
-          validator,
+          authenticator,
           RecordLimit.DEFAULT,
           claims,
           this,
@@ -270,9 +271,12 @@ class SignedTextPropertyTest implements EventPublisher {
       for (String type :
           List.of(ContentType.JSON.wireName(), ContentType.FORM.wireName(), "text/plain")) {
         headers.put("Content-Type", type);
-        if (validator.validateHeaders(source, "acme", request, now).isEmpty()) {
-          handle(new Delivery("acme", source, request, split.get(BODY).getBytes(UTF_8), now));
+        try {
+          authenticator.checkHeaders("acme", source, request, now);
+        } catch (EarlyResponse e) {
+          continue;
         }
+        handle(new Delivery("acme", source, request, split.get(BODY).getBytes(UTF_8), now));
       }
     }
     return accepted;

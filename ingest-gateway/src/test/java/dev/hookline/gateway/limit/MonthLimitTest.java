@@ -66,12 +66,11 @@ class MonthLimitTest implements EventPublisher {
   private final List<WebhookRecord> published = new CopyOnWriteArrayList<>();
   private final AtomicLong nanos = new AtomicLong();
   private final GatewayMetrics metrics = new GatewayMetrics();
-  private final Authenticator validator =
-      new Authenticator(
-          new OrganisationRegistry(Map.of("acme", ORGANISATION, "other", ORGANISATION), metrics));
+  private final OrganisationRegistry organisations =
+      new OrganisationRegistry(Map.of("acme", ORGANISATION, "other", ORGANISATION), metrics);
   private final WebhookHandler handler =
       new WebhookHandler(
-          validator,
+          new Authenticator(organisations),
           new RecordLimit(Size.parse("1MiB")),
           new ClaimService(
               new InMemoryIdempotencyStore(Clock.systemUTC(), ClaimTtls.DEFAULT),
@@ -196,7 +195,7 @@ class MonthLimitTest implements EventPublisher {
     Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     headers.put("Content-Type", "application/json");
     headers.putAll(
-        validator
+        organisations
             .provider(org, source)
             .orElseThrow()
             .sign(

@@ -3,6 +3,7 @@ package dev.hookline.gateway.parse;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
 import dev.hookline.config.Settings;
@@ -23,6 +24,7 @@ import dev.hookline.gateway.metrics.GatewayMetrics;
 import dev.hookline.gateway.publish.BatchWindow;
 import dev.hookline.gateway.publish.EventPublisher;
 import dev.hookline.gateway.publish.PublishOutcome;
+import dev.hookline.gateway.respond.EarlyResponse;
 import dev.hookline.gateway.respond.PendingResponse;
 import dev.hookline.gateway.respond.WebhookResponse;
 import dev.hookline.provider.Delivery;
@@ -55,7 +57,7 @@ class BatchTest implements EventPublisher {
   private final Queue<String> published = new ConcurrentLinkedQueue<>();
   private final GatewayMetrics metrics = new GatewayMetrics();
   private final OrganisationRegistry organisations = new OrganisationRegistry(Map.of(), metrics);
-  private final Authenticator validator = new Authenticator(organisations);
+  private final Authenticator authenticator = new Authenticator(organisations);
   private final InFlightLimiter requests = new InFlightLimiter(100, 100_000_000);
   private final ClaimService claims =
       new ClaimService(
@@ -63,7 +65,7 @@ class BatchTest implements EventPublisher {
           () -> Optional.of("t"));
   private final WebhookHandler handler =
       new WebhookHandler(
-          validator,
+          authenticator,
           new RecordLimit(Size.parse("1MiB")),
           claims,
           this,
@@ -239,9 +241,10 @@ class BatchTest implements EventPublisher {
 
   @Test
   void aWrongTokenIsRefusedBeforeTheBodyIsRead() {
-    assertThat(validator.validateHeaders("custom-a", "acme", token("wrong"), Instant.EPOCH))
-        .map(WebhookResponse::status)
-        .contains(401);
+    assertThatExceptionOfType(EarlyResponse.class)
+        .isThrownBy(
+            () -> authenticator.checkHeaders("acme", "custom-a", token("wrong"), Instant.EPOCH))
+        .matches(refusal -> refusal.response().status() == 401);
   }
 
   private static String lines(int from, int to) {

@@ -22,6 +22,7 @@ import dev.hookline.gateway.limit.MonthLimit;
 import dev.hookline.gateway.metrics.GatewayMetrics;
 import dev.hookline.gateway.publish.EventPublisher;
 import dev.hookline.gateway.publish.PublishOutcome;
+import dev.hookline.gateway.respond.EarlyResponse;
 import dev.hookline.gateway.respond.WebhookResponse;
 import dev.hookline.provider.Delivery;
 import dev.hookline.provider.EventTimeSource;
@@ -52,10 +53,10 @@ class CustomSourceTest implements EventPublisher {
   private final List<WebhookRecord> published = new ArrayList<>();
   private final GatewayMetrics metrics = new GatewayMetrics();
   private final OrganisationRegistry organisations = new OrganisationRegistry(Map.of(), metrics);
-  private final Authenticator validator = new Authenticator(organisations);
+  private final Authenticator authenticator = new Authenticator(organisations);
   private final WebhookHandler handler =
       new WebhookHandler(
-          validator,
+          authenticator,
           RecordLimit.DEFAULT,
           new ClaimService(
               new InMemoryIdempotencyStore(Clock.systemUTC(), ClaimTtls.DEFAULT),
@@ -300,9 +301,12 @@ class CustomSourceTest implements EventPublisher {
   private WebhookResponse send(
       String source, Map<String, String> headers, String body, Instant at) {
     Delivery delivery = delivery(source, headers, body, at);
-    return validator
-        .validateHeaders(source, "acme", delivery.headers(), at)
-        .orElseGet(() -> handle(delivery));
+    try {
+      authenticator.checkHeaders("acme", source, delivery.headers(), at);
+    } catch (EarlyResponse e) {
+      return e.response();
+    }
+    return handle(delivery);
   }
 
   private WebhookResponse handle(Delivery delivery) {
