@@ -77,6 +77,17 @@ public final class JsonBody {
    * @throws MalformedBodyException with the error and its position
    */
   public static void validate(ContentType contentType, byte[] body) throws MalformedBodyException {
+    read(contentType, body, (json, parser) -> parser.skipChildren());
+  }
+
+  /** Reads a JSON object, from its opening brace to its closing one. */
+  public interface ObjectReader<T> {
+    T read(byte[] json, JsonParser parser) throws IOException;
+  }
+
+  /** Like {@link #validate}, but lets the caller read the object in the same pass. */
+  public static <T> T read(ContentType contentType, byte[] body, ObjectReader<T> reader)
+      throws MalformedBodyException {
     if (body.length == 0) {
       throw new MalformedBodyException("the body is empty");
     }
@@ -90,14 +101,16 @@ public final class JsonBody {
       throw new MalformedBodyException(
           "the form has more than one field 'payload'; send each in a request of its own");
     }
-    try (JsonParser parser = parser(contentType, body)) {
+    byte[] json = json(contentType, body);
+    try (JsonParser parser = parser(ContentType.JSON, json)) {
       if (parser.nextToken() != JsonToken.START_OBJECT) {
         throw new MalformedBodyException("the JSON must be an object");
       }
-      parser.skipChildren();
+      T result = reader.read(json, parser);
       if (parser.nextToken() != null) {
         throw new MalformedBodyException("unexpected content after the JSON object");
       }
+      return result;
     } catch (MalformedBodyException e) {
       throw e;
     } catch (IOException e) {

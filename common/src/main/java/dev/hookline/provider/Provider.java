@@ -2,8 +2,11 @@ package dev.hookline.provider;
 
 import dev.hookline.config.Secret;
 import dev.hookline.contract.ContentType;
+import dev.hookline.contract.MalformedBodyException;
 import dev.hookline.model.ModelObject;
+import dev.hookline.provider.json.FieldReader;
 import dev.hookline.provider.json.Fields;
+import dev.hookline.provider.json.ParsedBody;
 import dev.hookline.provider.json.PathTree;
 import java.time.Instant;
 import java.util.List;
@@ -75,12 +78,21 @@ public interface Provider {
   }
 
   /**
+   * Returns the fields that the gateway reads in its one pass over a body: those for {@link
+   * #validateTimestamp} and {@link #identify}, and those from which {@link #extract} takes the
+   * time. The default is right if the {@link #requiredFields} include them for every event type.
+   */
+  default PathTree gatewayFields(RequestHeaders headers) {
+    return requiredFields("");
+  }
+
+  /**
    * Validates the signature's timestamp, for providers that put it in the body instead of a header.
    *
    * @param delivery has a valid signature and well-formed JSON
    * @return an error for the sender; empty if the delivery is recent
    */
-  default Optional<SignatureError> validateTimestamp(Delivery delivery, ContentType contentType) {
+  default Optional<SignatureError> validateTimestamp(Delivery delivery, ParsedBody body) {
     return Optional.empty();
   }
 
@@ -88,7 +100,18 @@ public interface Provider {
    * Identifies the event of a delivery that has a valid signature and well-formed JSON. If two
    * configured webhooks deliver the same event, both deliveries must get the same event id.
    */
-  Identification identify(Delivery delivery, ContentType contentType);
+  Identification identify(Delivery delivery, ParsedBody body);
+
+  /** Parses a body and identifies its event. A malformed body is unidentified. */
+  default Identification identify(Delivery delivery, ContentType contentType) {
+    try {
+      return identify(
+          delivery,
+          FieldReader.parse(contentType, delivery.body(), gatewayFields(delivery.headers())));
+    } catch (MalformedBodyException e) {
+      return new Identification.Unidentified(e.getMessage());
+    }
+  }
 
   /**
    * Predicts the event id that {@link #identify} will give to an outgoing JSON webhook. The default

@@ -15,6 +15,7 @@ import dev.hookline.provider.NormalizedEvent.Receipt;
 import dev.hookline.provider.custom.CustomSources;
 import dev.hookline.provider.json.FieldReader;
 import dev.hookline.provider.json.Fields;
+import dev.hookline.provider.json.ParsedBody;
 import dev.hookline.provider.json.PathTree;
 import dev.hookline.provider.json.Text;
 import dev.hookline.provider.json.Timestamps;
@@ -86,25 +87,31 @@ public final class WebhookNormalizer implements Normalizer {
   }
 
   /**
-   * Returns the event time in a record's payload, without normalizing the whole record. It never
-   * throws, because an unreadable record is rejected later by the job.
+   * Returns the event time that the job will find in a record, from the fields that the gateway has
+   * read. It never throws, because an unreadable record is rejected later by the job.
    *
    * @return empty if the payload has no time or cannot be read
    */
-  public static Optional<Instant> payloadTime(WebhookRecord record) {
-    String source = record.identity().source();
-    if (CustomSources.isCustom(source)) {
-      return Timestamps.inRange(record.eventTime());
+  public static Optional<Instant> payloadTime(
+      Provider provider, WebhookRecord record, ParsedBody body) {
+    if (CustomSources.isCustom(record.identity().source())) {
+      return customTime(record);
     }
     try {
-      Provider provider = Providers.find(source).orElseThrow();
-      byte[] json = JsonBody.json(record.contentType(), record.body());
-      byte[] stored = Payload.of(record.body(), json, record.contentType()).json();
-      Fields fields = readFields(json, stored, provider.requiredFields(record.eventType()));
+      byte[] stored = Payload.of(record.body(), body.json(), record.contentType()).json();
+      Fields fields =
+          isUnchanged(body.json(), stored)
+              ? body.fields()
+              : readFields(body.json(), stored, provider.requiredFields(record.eventType()));
       return provider.extract(record.eventType(), fields).time();
     } catch (MalformedBodyException | RuntimeException e) {
       return Optional.empty();
     }
+  }
+
+  /** Returns the event time of a custom source's record, or empty if it has none. */
+  public static Optional<Instant> customTime(WebhookRecord record) {
+    return Timestamps.inRange(record.eventTime());
   }
 
   /**
@@ -120,7 +127,7 @@ public final class WebhookNormalizer implements Normalizer {
     } catch (MalformedBodyException e) {
       return new Unreadable(RejectReason.MALFORMED_BODY, Text.clean(e.getMessage()));
     }
-    ExtractedEvent extracted = ExtractedEvent.at(payloadTime(record));
+    ExtractedEvent extracted = ExtractedEvent.at(customTime(record));
     return new Normalized(
         new NormalizedEvent(
             record.identity(),
@@ -156,9 +163,11 @@ public final class WebhookNormalizer implements Normalizer {
   private static Fields readFields(byte[] json, byte[] stored, PathTree paths)
       throws MalformedBodyException {
     Fields fields = FieldReader.read(ContentType.JSON, json, paths);
-    return stored == null || Arrays.equals(stored, json)
-        ? fields
-        : FieldReader.read(ContentType.JSON, stored, paths);
+    return isUnchanged(json, stored) ? fields : FieldReader.read(ContentType.JSON, stored, paths);
+  }
+
+  private static boolean isUnchanged(byte[] json, byte[] stored) {
+    return stored == null || Arrays.equals(stored, json);
   }
 
   /**

@@ -98,6 +98,14 @@ class IdentificationTest {
   }
 
   @Test
+  void theFirstOfARepeatedTypeFieldCounts() {
+    String body = "{\"webhookEvent\":\"a\",\"webhookEvent\":\"b\"}";
+
+    assertThat(((Identified) identify(JIRA, ContentType.JSON, body, Map.of())).eventType())
+        .isEqualTo("a");
+  }
+
+  @Test
   void twoJiraWebhooksShareTheHashOfTypeAndBody() {
     String body = "{\"webhookEvent\":\"a\"}";
     String hash = ContentHash.ofEvent("a", body.getBytes(UTF_8));

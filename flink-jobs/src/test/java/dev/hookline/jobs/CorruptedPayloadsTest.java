@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import com.sun.management.ThreadMXBean;
+import dev.hookline.contract.MalformedBodyException;
 import dev.hookline.contract.WebhookRecord;
 import dev.hookline.jobs.rows.EventEncoder;
 import dev.hookline.model.Limits;
@@ -13,11 +14,16 @@ import dev.hookline.provider.NormalizeResult;
 import dev.hookline.provider.NormalizeResult.Normalized;
 import dev.hookline.provider.NormalizedEvent;
 import dev.hookline.provider.Normalizer;
+import dev.hookline.provider.Provider;
 import dev.hookline.provider.Providers;
 import dev.hookline.provider.WebhookNormalizer;
+import dev.hookline.provider.json.FieldReader;
+import dev.hookline.provider.json.ParsedBody;
+import dev.hookline.provider.json.PathTree;
 import java.lang.management.ManagementFactory;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -49,7 +55,7 @@ class CorruptedPayloadsTest {
 
   @Test
   @Tag("bulk")
-  void everyMutantIsRejectedOrFitsItsColumnsWithinBoundedMemory() {
+  void everyMutantIsRejectedOrFitsItsColumnsWithinBoundedMemory() throws MalformedBodyException {
     ThreadMXBean thread = (ThreadMXBean) ManagementFactory.getThreadMXBean();
     EventEncoder encoder = new EventEncoder(/* hourlyActivity= */ true);
     Mutants.seeds().forEach(seed -> NORMALIZER.normalize(seed, 0, 0)); // loads the classes
@@ -61,12 +67,12 @@ class CorruptedPayloadsTest {
       assertThat(thread.getCurrentThreadAllocatedBytes() - before)
           .as("bytes allocated for %s", mutant)
           .isLessThan(MAX_ALLOCATED_FOR_ANY_BODY + MAX_ALLOCATED_PER_BYTE * mutant.body().length);
-      Instant timeAtGateway = WebhookNormalizer.payloadTime(mutant).orElse(Instant.EPOCH);
+
       if (result instanceof Normalized normalized) {
         events++;
         assertThat(normalized.event().time().payloadTime())
             .as("%s", mutant)
-            .isEqualTo(timeAtGateway);
+            .isEqualTo(timeAtGateway(mutant));
         assertThatCode(() -> encoder.encode(normalized.event()))
             .as("%s", mutant)
             .doesNotThrowAnyException();
@@ -74,5 +80,12 @@ class CorruptedPayloadsTest {
       }
     }
     assertThat(events).isBetween(MUTANTS / 2, MUTANTS - 1);
+  }
+
+  private static Instant timeAtGateway(WebhookRecord record) throws MalformedBodyException {
+    Provider provider = Providers.find(record.identity().source()).orElseThrow();
+    PathTree paths = provider.gatewayFields(anyHeader -> Optional.of(record.eventType()));
+    ParsedBody body = FieldReader.parse(record.contentType(), record.body(), paths);
+    return WebhookNormalizer.payloadTime(provider, record, body).orElse(Instant.EPOCH);
   }
 }

@@ -16,6 +16,7 @@ import dev.hookline.maintenance.recovery.Recovery;
 import dev.hookline.maintenance.recovery.RecoveryResult;
 import dev.hookline.provider.EventLoader;
 import dev.hookline.provider.json.FieldReader;
+import dev.hookline.provider.json.PathTree;
 import dev.hookline.standalone.servers.Password;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -94,7 +95,8 @@ public abstract class ImportingInstallation extends AuditedLog {
                       ? new EventIdentity("acme", "git", headers.getFirst("X-Request-Id"))
                       : new EventIdentity("acme", "github", headers.getFirst("X-GitHub-Delivery")),
                   isGit
-                      ? FieldReader.readFirst(ContentType.JSON, body, "type").orElseThrow()
+                      ? FieldReader.read(ContentType.JSON, body, PathTree.of(List.of("type")))
+                          .string("type")
                       : headers.getFirst("X-GitHub-Event"),
                   body,
                   Instant.now()))

@@ -1,6 +1,5 @@
 package dev.hookline.provider.alertmanager;
 
-import dev.hookline.contract.ContentType;
 import dev.hookline.model.ModelObject;
 import dev.hookline.provider.Actor;
 import dev.hookline.provider.BearerTokenProvider;
@@ -11,8 +10,8 @@ import dev.hookline.provider.LabelValidator;
 import dev.hookline.provider.NormalizedEvent.Credit;
 import dev.hookline.provider.NormalizedEvent.Subject;
 import dev.hookline.provider.ParsedEvent;
-import dev.hookline.provider.json.FieldReader;
 import dev.hookline.provider.json.Fields;
+import dev.hookline.provider.json.ParsedBody;
 import dev.hookline.provider.json.PathTree;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -41,8 +40,8 @@ public final class AlertmanagerProvider extends BearerTokenProvider {
    * 400.
    */
   @Override
-  public Identification identify(Delivery delivery, ContentType contentType) {
-    Optional<String> status = FieldReader.readFirst(contentType, delivery.body(), STATUS);
+  public Identification identify(Delivery delivery, ParsedBody body) {
+    Optional<String> status = body.first(STATUS);
     return identifyByContent(delivery, status.filter(LabelValidator::isLabel).orElse("unknown"));
   }
 

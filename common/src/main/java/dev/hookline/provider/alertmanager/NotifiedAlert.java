@@ -17,7 +17,7 @@ import java.util.Optional;
 record NotifiedAlert(Fields fields) {
 
   static final PathTree FIELDS =
-      PathTree.of(List.of("truncatedAlerts"))
+      PathTree.of(List.of("status", "truncatedAlerts"))
           .withElements(
               "alerts",
               List.of(

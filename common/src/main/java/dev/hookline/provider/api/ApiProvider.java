@@ -8,6 +8,7 @@ import dev.hookline.provider.ExtractedEvent;
 import dev.hookline.provider.Identification;
 import dev.hookline.provider.ParsedEvent;
 import dev.hookline.provider.json.Fields;
+import dev.hookline.provider.json.ParsedBody;
 import dev.hookline.provider.json.PathTree;
 import java.util.List;
 import java.util.Optional;
@@ -40,7 +41,7 @@ public final class ApiProvider extends BearerTokenProvider {
   }
 
   @Override
-  public Identification identify(Delivery delivery, ContentType contentType) {
+  public Identification identify(Delivery delivery, ParsedBody body) {
     return identifyByContent(delivery, delivery.urlEventType());
   }
 

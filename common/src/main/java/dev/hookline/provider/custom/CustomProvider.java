@@ -20,6 +20,7 @@ import dev.hookline.provider.SignatureError;
 import dev.hookline.provider.custom.SignatureScheme.Message;
 import dev.hookline.provider.json.FieldReader;
 import dev.hookline.provider.json.Fields;
+import dev.hookline.provider.json.ParsedBody;
 import dev.hookline.provider.json.PathTree;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -168,22 +169,24 @@ public class CustomProvider implements Provider {
   }
 
   @Override
-  public Optional<SignatureError> validateTimestamp(Delivery delivery, ContentType contentType) {
+  public Optional<SignatureError> validateTimestamp(Delivery delivery, ParsedBody body) {
     return timestamp
         .filter(selector -> !selector.isHeader())
         .flatMap(
             field ->
                 TimestampTolerance.check(
-                    field,
-                    delivery.headers(),
-                    () -> fields(contentType, delivery.body()),
-                    delivery.receivedAt()));
+                    field, delivery.headers(), body::fields, delivery.receivedAt()));
   }
 
   @Override
-  public Identification identify(Delivery delivery, ContentType contentType) {
+  public PathTree gatewayFields(RequestHeaders headers) {
+    return pathTree;
+  }
+
+  @Override
+  public Identification identify(Delivery delivery, ParsedBody body) {
     RequestHeaders headers = delivery.headers();
-    Fields fields = fields(contentType, delivery.body());
+    Fields fields = body.fields();
     Optional<String> givenId = readId(headers, fields);
     Optional<String> challenge = echo.flatMap(field -> field.read(headers, () -> fields));
     if (givenId.isEmpty() && challenge.isPresent()) {
@@ -193,7 +196,7 @@ public class CustomProvider implements Provider {
       return new Identification.Unidentified(
           LabelValidator.errorMessage(id.toString(), givenId.isEmpty()));
     }
-    Optional<String> ambiguity = findAmbiguity(delivery, contentType, givenId.orElse(""));
+    Optional<String> ambiguity = findAmbiguity(delivery, body.contentType(), givenId.orElse(""));
     if (ambiguity.isPresent()) {
       return new Identification.Unidentified(
           "the signed text is ambiguous: "

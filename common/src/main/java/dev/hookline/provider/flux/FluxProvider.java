@@ -2,7 +2,6 @@ package dev.hookline.provider.flux;
 
 import dev.hookline.config.Secret;
 import dev.hookline.contract.ContentHash;
-import dev.hookline.contract.ContentType;
 import dev.hookline.model.FluxReportIds;
 import dev.hookline.model.ModelObject;
 import dev.hookline.provider.Delivery;
@@ -15,8 +14,8 @@ import dev.hookline.provider.OutgoingWebhook;
 import dev.hookline.provider.ParsedEvent;
 import dev.hookline.provider.RequestHeaders;
 import dev.hookline.provider.SignatureError;
-import dev.hookline.provider.json.FieldReader;
 import dev.hookline.provider.json.Fields;
+import dev.hookline.provider.json.ParsedBody;
 import dev.hookline.provider.json.PathTree;
 import java.time.Instant;
 import java.util.List;
@@ -58,11 +57,8 @@ public final class FluxProvider extends HubSignatureProvider {
    * field is accepted too, so that the job can store it in {@code rejected_events}.
    */
   @Override
-  public Identification identify(Delivery delivery, ContentType contentType) {
-    String type =
-        FieldReader.readFirst(contentType, delivery.body(), REASON)
-            .filter(LabelValidator::isLabel)
-            .orElse("unknown");
+  public Identification identify(Delivery delivery, ParsedBody body) {
+    String type = body.first(REASON).filter(LabelValidator::isLabel).orElse("unknown");
     return new Identification.Identified(
         ContentHash.ofEvent(type, delivery.body()),
         "",

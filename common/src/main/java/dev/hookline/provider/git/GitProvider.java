@@ -1,7 +1,6 @@
 package dev.hookline.provider.git;
 
 import dev.hookline.config.Secret;
-import dev.hookline.contract.ContentType;
 import dev.hookline.model.ModelObject;
 import dev.hookline.provider.Actor;
 import dev.hookline.provider.Delivery;
@@ -13,8 +12,8 @@ import dev.hookline.provider.NormalizedEvent.Credit;
 import dev.hookline.provider.NormalizedEvent.Subject;
 import dev.hookline.provider.OutgoingWebhook;
 import dev.hookline.provider.ParsedEvent;
-import dev.hookline.provider.json.FieldReader;
 import dev.hookline.provider.json.Fields;
+import dev.hookline.provider.json.ParsedBody;
 import dev.hookline.provider.json.PathTree;
 import java.util.List;
 import java.util.Map;
@@ -42,9 +41,8 @@ public final class GitProvider extends HubSignatureProvider {
   }
 
   @Override
-  public Identification identify(Delivery delivery, ContentType contentType) {
-    return Identification.byContent(
-        delivery, DELIVERY, TYPE, FieldReader.readFirst(contentType, delivery.body(), TYPE));
+  public Identification identify(Delivery delivery, ParsedBody body) {
+    return Identification.byContent(delivery, DELIVERY, TYPE, body.first(TYPE));
   }
 
   @Override

@@ -1,7 +1,6 @@
 package dev.hookline.provider.gitea;
 
 import dev.hookline.config.Secret;
-import dev.hookline.contract.ContentType;
 import dev.hookline.model.ModelObject;
 import dev.hookline.provider.Delivery;
 import dev.hookline.provider.ExtractedEvent;
@@ -12,8 +11,10 @@ import dev.hookline.provider.LabelValidator;
 import dev.hookline.provider.NormalizedEvent.Credit;
 import dev.hookline.provider.OutgoingWebhook;
 import dev.hookline.provider.ParsedEvent;
+import dev.hookline.provider.RequestHeaders;
 import dev.hookline.provider.github.GitHubPayloads;
 import dev.hookline.provider.json.Fields;
+import dev.hookline.provider.json.ParsedBody;
 import dev.hookline.provider.json.PathTree;
 import java.util.List;
 import java.util.Map;
@@ -43,7 +44,12 @@ public final class GiteaProvider extends HubSignatureProvider {
   }
 
   @Override
-  public Identification identify(Delivery delivery, ContentType contentType) {
+  public PathTree gatewayFields(RequestHeaders headers) {
+    return requiredFields(headers.first(EVENT).orElse(""));
+  }
+
+  @Override
+  public Identification identify(Delivery delivery, ParsedBody body) {
     Optional<String> type = delivery.headers().first(EVENT);
     return LabelValidator.isLabel(type.orElse(null))
         ? Identification.byContent(delivery, DELIVERY, EVENT, type)

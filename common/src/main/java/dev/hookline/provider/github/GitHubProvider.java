@@ -1,7 +1,6 @@
 package dev.hookline.provider.github;
 
 import dev.hookline.config.Secret;
-import dev.hookline.contract.ContentType;
 import dev.hookline.model.ModelObject;
 import dev.hookline.provider.Delivery;
 import dev.hookline.provider.EventKey;
@@ -12,7 +11,9 @@ import dev.hookline.provider.Identification;
 import dev.hookline.provider.LabelValidator;
 import dev.hookline.provider.OutgoingWebhook;
 import dev.hookline.provider.ParsedEvent;
+import dev.hookline.provider.RequestHeaders;
 import dev.hookline.provider.json.Fields;
+import dev.hookline.provider.json.ParsedBody;
 import dev.hookline.provider.json.PathTree;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -37,7 +38,12 @@ public final class GitHubProvider extends HubSignatureProvider {
   }
 
   @Override
-  public Identification identify(Delivery delivery, ContentType contentType) {
+  public PathTree gatewayFields(RequestHeaders headers) {
+    return requiredFields(headers.first(EVENT).orElse(""));
+  }
+
+  @Override
+  public Identification identify(Delivery delivery, ParsedBody body) {
     Optional<String> event = delivery.headers().first(EVENT);
     Optional<String> guid = delivery.headers().first(DELIVERY);
     String hookId = delivery.headers().first(HOOK_ID).orElse("");

@@ -3,7 +3,6 @@ package dev.hookline.provider.gitlab;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.hookline.config.Secret;
-import dev.hookline.contract.ContentType;
 import dev.hookline.model.ModelObject;
 import dev.hookline.provider.Delivery;
 import dev.hookline.provider.EventKey;
@@ -14,8 +13,8 @@ import dev.hookline.provider.ParsedEvent;
 import dev.hookline.provider.Provider;
 import dev.hookline.provider.RequestHeaders;
 import dev.hookline.provider.SignatureError;
-import dev.hookline.provider.json.FieldReader;
 import dev.hookline.provider.json.Fields;
+import dev.hookline.provider.json.ParsedBody;
 import dev.hookline.provider.json.PathTree;
 import dev.hookline.provider.standardwebhooks.StandardWebhooksProvider;
 import java.security.MessageDigest;
@@ -23,6 +22,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The provider for GitLab, based on its "Webhooks" and "Webhook events" documentation. A request is
@@ -46,6 +46,12 @@ public final class GitLabProvider implements Provider {
   private static final String IDEMPOTENCY_KEY = "Idempotency-Key";
   private static final String WEBHOOK_ID = "webhook-id";
   private static final String TYPE_FIELD = "object_kind";
+  private static final String GROUP_TYPE_FIELD = "event_name";
+  private static final PathTree GATEWAY_FIELDS =
+      PathTree.of(
+          Stream.of(List.of(TYPE_FIELD, GROUP_TYPE_FIELD), GitLabPayloads.PATHS, GitLabJobs.PATHS)
+              .flatMap(List::stream)
+              .toList());
 
   private final Provider standardWebhooks = new StandardWebhooksProvider();
 
@@ -93,11 +99,14 @@ public final class GitLabProvider implements Provider {
   }
 
   @Override
-  public Identification identify(Delivery delivery, ContentType contentType) {
+  public PathTree gatewayFields(RequestHeaders headers) {
+    return GATEWAY_FIELDS;
+  }
+
+  @Override
+  public Identification identify(Delivery delivery, ParsedBody body) {
     // Events about a group's members, projects and subgroups have only an event_name.
-    Optional<String> type =
-        FieldReader.readFirst(contentType, delivery.body(), TYPE_FIELD)
-            .or(() -> FieldReader.readFirst(contentType, delivery.body(), "event_name"));
+    Optional<String> type = body.first(TYPE_FIELD).or(() -> body.first(GROUP_TYPE_FIELD));
     String header = delivery.headers().first(WEBHOOK_ID).isPresent() ? WEBHOOK_ID : IDEMPOTENCY_KEY;
     return Identification.byContent(delivery, header, TYPE_FIELD, type);
   }

@@ -1,8 +1,6 @@
 package dev.hookline.provider.jira;
 
 import dev.hookline.config.Secret;
-import dev.hookline.contract.ContentType;
-import dev.hookline.contract.MalformedBodyException;
 import dev.hookline.model.ModelObject;
 import dev.hookline.provider.Delivery;
 import dev.hookline.provider.EventKey;
@@ -12,14 +10,16 @@ import dev.hookline.provider.HubSignatureProvider;
 import dev.hookline.provider.Identification;
 import dev.hookline.provider.OutgoingWebhook;
 import dev.hookline.provider.ParsedEvent;
-import dev.hookline.provider.json.FieldReader;
+import dev.hookline.provider.RequestHeaders;
 import dev.hookline.provider.json.Fields;
 import dev.hookline.provider.json.JsonValue;
+import dev.hookline.provider.json.ParsedBody;
 import dev.hookline.provider.json.PathTree;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The provider for Jira, based on "Webhooks" in the Jira Cloud documentation. The event type is the
@@ -38,7 +38,14 @@ public final class JiraProvider extends HubSignatureProvider {
    */
   static final String POST_FUNCTION = "post_function";
 
-  private static final PathTree TRANSITION = PathTree.of(List.of("transition"));
+  private static final String TRANSITION = "transition";
+  private static final PathTree GATEWAY_FIELDS =
+      JiraChangelog.withItems(
+          PathTree.of(
+              Stream.concat(
+                      Stream.of(EVENT_FIELD, TRANSITION),
+                      JiraEventTimes.TABLE.rules().stream().flatMap(rule -> rule.paths().stream()))
+                  .toList()));
 
   @Override
   public String name() {
@@ -51,22 +58,16 @@ public final class JiraProvider extends HubSignatureProvider {
   }
 
   @Override
-  public Identification identify(Delivery delivery, ContentType contentType) {
-    Optional<String> event =
-        FieldReader.readFirst(contentType, delivery.body(), EVENT_FIELD)
-            .or(() -> postFunction(contentType, delivery.body()));
-    return Identification.byContent(delivery, IDENTIFIER, EVENT_FIELD, event);
+  public PathTree gatewayFields(RequestHeaders headers) {
+    return GATEWAY_FIELDS;
   }
 
-  private static Optional<String> postFunction(ContentType contentType, byte[] body) {
-    try {
-      Fields fields = FieldReader.read(contentType, body, TRANSITION);
-      return fields.kind("transition") == JsonValue.Kind.OBJECT
-          ? Optional.of(POST_FUNCTION)
-          : Optional.empty();
-    } catch (MalformedBodyException e) {
-      throw new IllegalArgumentException("the body was not validated", e);
-    }
+  @Override
+  public Identification identify(Delivery delivery, ParsedBody body) {
+    boolean hasTransition = body.fields().kind(TRANSITION) == JsonValue.Kind.OBJECT;
+    Optional<String> event =
+        body.first(EVENT_FIELD).or(() -> Optional.of(POST_FUNCTION).filter(any -> hasTransition));
+    return Identification.byContent(delivery, IDENTIFIER, EVENT_FIELD, event);
   }
 
   @Override

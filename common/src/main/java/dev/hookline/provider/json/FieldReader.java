@@ -8,7 +8,10 @@ import dev.hookline.contract.ContentType;
 import dev.hookline.contract.JsonBody;
 import dev.hookline.contract.MalformedBodyException;
 import java.io.IOException;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads selected fields of a body in one pass. Unselected and overlong strings are skipped without
@@ -29,7 +32,12 @@ public final class FieldReader {
   private final byte[] json;
   private final JsonParser parser;
 
-  private FieldReader(byte[] json, JsonParser parser) {
+  /** Null except in {@link #parse}. */
+  private final @Nullable Map<String, Optional<String>> firstValues;
+
+  private FieldReader(
+      byte[] json, JsonParser parser, @Nullable Map<String, Optional<String>> firstValues) {
+    this.firstValues = firstValues;
     this.json = json;
     this.parser = parser;
   }
@@ -47,7 +55,7 @@ public final class FieldReader {
         throw new MalformedBodyException("the JSON must be an object");
       }
       Fields fields = new Fields();
-      new FieldReader(json, parser).readObject(paths.root(), fields);
+      new FieldReader(json, parser, null).readObject(paths.root(), fields);
       if (parser.nextToken() != null) {
         throw new MalformedBodyException("unexpected content after the JSON object");
       }
@@ -62,26 +70,21 @@ public final class FieldReader {
   }
 
   /**
-   * Reads one top-level string field, without parsing the rest of the body.
-   *
-   * @param body must have passed {@link JsonBody#validate}
-   * @return the first value with that name; empty if it is absent or not a string
+   * Validates a delivery's body and reads its selected fields, in one pass. It accepts the same
+   * bodies as {@link JsonBody#validate}, whose errors it also has, because they are meant for the
+   * sender.
    */
-  public static Optional<String> readFirst(ContentType contentType, byte[] body, String name) {
-    try (JsonParser parser = JsonBody.parser(contentType, body)) {
-      parser.nextToken();
-      while (parser.nextToken() == JsonToken.FIELD_NAME) {
-        boolean found = parser.currentName().equals(name);
-        JsonToken value = parser.nextToken();
-        if (found) {
-          return value == JsonToken.VALUE_STRING ? Optional.of(parser.getText()) : Optional.empty();
-        }
-        parser.skipChildren();
-      }
-      return Optional.empty();
-    } catch (IOException e) {
-      throw new IllegalArgumentException("the body was not validated", e);
-    }
+  public static ParsedBody parse(ContentType contentType, byte[] body, PathTree paths)
+      throws MalformedBodyException {
+    return JsonBody.read(
+        contentType,
+        body,
+        (json, parser) -> {
+          ParsedBody parsed = new ParsedBody(contentType, json, new Fields(), new HashMap<>());
+          new FieldReader(json, parser, parsed.firstValues())
+              .readObject(paths.root(), parsed.fields());
+          return parsed;
+        });
   }
 
   /**
@@ -102,6 +105,14 @@ public final class FieldReader {
 
   private void readValue(JsonToken token, PathTree.Node node, Fields fields) throws IOException {
     if (node.isSelected()) {
+      if (firstValues != null
+          && parser.getParsingContext().getNestingDepth() == (token.isStructStart() ? 2 : 1)) {
+        firstValues.putIfAbsent(
+            node.path(),
+            token == JsonToken.VALUE_STRING
+                ? Optional.of(isOverlong() ? "" : parser.getText())
+                : Optional.empty());
+      }
       JsonValue value = valueOf(token);
       int start =
           token.isStructStart() || value.kind() == JsonValue.Kind.OVERLONG
@@ -187,6 +198,14 @@ public final class FieldReader {
     for (int i = (int) opening + 1; i < limit; i++) {
       if (json[i] == '"') {
         return false;
+      }
+      // The parser can skip an encoded surrogate, but fails to decode it. The gateway must accept
+      // such a body whichever fields it reads, so it leaves the string unread.
+      if (firstValues != null
+          && json[i] == (byte) 0xED
+          && i + 1 < limit
+          && json[i + 1] >= (byte) 0xA0) {
+        return true;
       }
       i += json[i] == '\\' ? 1 : 0;
     }

@@ -21,6 +21,7 @@ import dev.hookline.provider.RequestHeaders;
 import dev.hookline.provider.SignatureError;
 import dev.hookline.provider.json.FieldReader;
 import dev.hookline.provider.json.Fields;
+import dev.hookline.provider.json.ParsedBody;
 import dev.hookline.provider.json.PathTree;
 import dev.hookline.provider.json.Timestamps;
 import java.time.Instant;
@@ -48,8 +49,9 @@ public final class PagerDutyProvider implements Provider {
 
   private static final String EVENT_ID = "event.id";
   private static final String TYPE = "event.event_type";
-  private static final PathTree IDENTITY_FIELDS = PathTree.of(List.of(EVENT_ID, TYPE));
+
   private static final String TIME = "event.occurred_at";
+
   private static final String NUMBER = "event.data.number";
   private static final String AGENT_ID = "event.agent.id";
   private static final String AGENT_NAME = "event.agent.summary";
@@ -57,7 +59,7 @@ public final class PagerDutyProvider implements Provider {
   private static final PathTree REQUIRED_FIELDS =
       PathTree.of(
           Stream.concat(
-                  Stream.of(TYPE, TIME, NUMBER, AGENT_ID, AGENT_NAME, AGENT_TYPE),
+                  Stream.of(EVENT_ID, TYPE, TIME, NUMBER, AGENT_ID, AGENT_NAME, AGENT_TYPE),
                   PagerDutyIncidents.PATHS.stream())
               .toList());
 
@@ -85,13 +87,8 @@ public final class PagerDutyProvider implements Provider {
   }
 
   @Override
-  public Identification identify(Delivery delivery, ContentType contentType) {
-    Fields fields;
-    try {
-      fields = FieldReader.read(contentType, delivery.body(), IDENTITY_FIELDS);
-    } catch (MalformedBodyException e) {
-      return new Identification.Unidentified(e.getMessage());
-    }
+  public Identification identify(Delivery delivery, ParsedBody body) {
+    Fields fields = body.fields();
     String type = fields.string(TYPE);
     if (!LabelValidator.isLabel(type)) {
       return new Identification.Unidentified(
@@ -107,7 +104,7 @@ public final class PagerDutyProvider implements Provider {
   @Override
   public String eventId(OutgoingWebhook webhook) {
     try {
-      Fields fields = FieldReader.read(ContentType.JSON, webhook.body(), IDENTITY_FIELDS);
+      Fields fields = FieldReader.read(ContentType.JSON, webhook.body(), REQUIRED_FIELDS);
       return eventId(fields, webhook.eventType(), webhook.body());
     } catch (MalformedBodyException e) {
       return ContentHash.ofEvent(webhook.eventType(), webhook.body());

@@ -2,6 +2,7 @@ package dev.hookline.provider.standardwebhooks;
 
 import dev.hookline.config.Settings;
 import dev.hookline.provider.ExtractedEvent;
+import dev.hookline.provider.RequestHeaders;
 import dev.hookline.provider.custom.CustomProvider;
 import dev.hookline.provider.custom.SourceDescription;
 import dev.hookline.provider.json.Fields;
@@ -36,7 +37,7 @@ public final class StandardWebhooksProvider extends CustomProvider {
               "type", "type"));
 
   private static final String TIME_FIELD = "timestamp";
-  private static final PathTree REQUIRED_FIELDS = PathTree.of(List.of(TIME_FIELD));
+  private static final PathTree REQUIRED_FIELDS = PathTree.of(List.of("type", TIME_FIELD));
 
   public StandardWebhooksProvider() {
     super(NAME, DESCRIPTION);
@@ -46,6 +47,11 @@ public final class StandardWebhooksProvider extends CustomProvider {
   @Override
   protected int minKeyBytes() {
     return 24;
+  }
+
+  @Override
+  public PathTree gatewayFields(RequestHeaders headers) {
+    return REQUIRED_FIELDS;
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.hookline.provider.json;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -63,6 +64,15 @@ class FieldReaderTest {
   @Test
   void takesTheLastOfARepeatedName() throws MalformedBodyException {
     assertThat(read("{'action':'a','action':'b'}").string("action")).isEqualTo("b");
+  }
+
+  @Test
+  void anEncodedSurrogateInASelectedFieldDoesNotMakeADeliveryMalformed()
+      throws MalformedBodyException {
+    byte[] body = "{\"action\":\"\355\240\200\",\"n\":1}".getBytes(ISO_8859_1);
+
+    assertThat(FieldReader.parse(ContentType.JSON, body, REQUIRED_FIELDS).fields().number("n"))
+        .hasValue(1);
   }
 
   @Test

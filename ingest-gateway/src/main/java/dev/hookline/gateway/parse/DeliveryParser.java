@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import dev.hookline.contract.ContentHash;
 import dev.hookline.contract.ContentType;
 import dev.hookline.contract.EventIdentity;
-import dev.hookline.contract.JsonBody;
 import dev.hookline.contract.MalformedBodyException;
 import dev.hookline.contract.RecordLimit;
 import dev.hookline.contract.WebhookRecord;
@@ -24,6 +23,8 @@ import dev.hookline.provider.SignatureError;
 import dev.hookline.provider.WebhookNormalizer;
 import dev.hookline.provider.custom.CustomProvider;
 import dev.hookline.provider.custom.CustomSources;
+import dev.hookline.provider.json.FieldReader;
+import dev.hookline.provider.json.ParsedBody;
 import java.security.MessageDigest;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -116,12 +117,12 @@ public final class DeliveryParser {
     if (copies > 0) {
       permit.reserveOrRefuse(copies * delivery.body().length);
     }
-    byte[] json = parseJson(delivery, contentType);
-    Optional<SignatureError> stale = provider.validateTimestamp(delivery, contentType);
+    ParsedBody body = parseJson(provider, delivery, contentType);
+    Optional<SignatureError> stale = provider.validateTimestamp(delivery, body);
     if (stale.isPresent()) {
       throw EarlyResponse.of(stale.get());
     }
-    Identification result = provider.identify(delivery, contentType);
+    Identification result = provider.identify(delivery, body);
     if (result instanceof Identification.Unidentified unidentified) {
       throw new EarlyResponse(Problem.UNIDENTIFIED, unidentified.detail());
     }
@@ -132,12 +133,12 @@ public final class DeliveryParser {
     // value.
     WebhookRecord record =
         isRedacted
-            ? redactedRecord((CustomProvider) provider, delivery.withBody(json), 0)
+            ? redactedRecord((CustomProvider) provider, delivery.withBody(body.json()), 0)
             : record(delivery, contentType, (Identified) result, 0);
     if (!recordLimit.fits(record)) {
       throw tooLarge("the body", record);
     }
-    List<Instant> times = WebhookNormalizer.payloadTime(record).stream().toList();
+    List<Instant> times = WebhookNormalizer.payloadTime(provider, record, body).stream().toList();
     return Submission.of(provider, record, OptionalInt.empty(), times);
   }
 
@@ -154,10 +155,11 @@ public final class DeliveryParser {
         : new EarlyResponse(Problem.INVALID_REPORT, error);
   }
 
-  private static byte[] parseJson(Delivery delivery, ContentType contentType) throws EarlyResponse {
+  private static ParsedBody parseJson(Provider provider, Delivery delivery, ContentType contentType)
+      throws EarlyResponse {
     try {
-      JsonBody.validate(contentType, delivery.body());
-      return JsonBody.json(contentType, delivery.body());
+      return FieldReader.parse(
+          contentType, delivery.body(), provider.gatewayFields(delivery.headers()));
     } catch (MalformedBodyException e) {
       String hint =
           CustomSources.isCustom(delivery.source())
@@ -194,7 +196,7 @@ public final class DeliveryParser {
       }
     }
     List<Instant> times =
-        records.stream().flatMap(record -> WebhookNormalizer.payloadTime(record).stream()).toList();
+        records.stream().flatMap(record -> WebhookNormalizer.customTime(record).stream()).toList();
     if (records.size() == 1) {
       return Submission.of(provider, records.get(0), OptionalInt.of(slices.size()), times);
     }

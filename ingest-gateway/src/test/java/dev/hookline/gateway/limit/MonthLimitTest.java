@@ -58,6 +58,8 @@ class MonthLimitTest implements EventPublisher {
                   List.of(SECRET),
                   "jira",
                   List.of(SECRET),
+                  "gitlab",
+                  List.of(SECRET),
                   "api",
                   List.of(SECRET)),
               "sources",
@@ -122,6 +124,7 @@ class MonthLimitTest implements EventPublisher {
           custom-a | event              | {"at":"%s"}
           github   | issues             | {"action":"opened","issue":{"created_at":"%s"}}
           jira     | jira:issue_created | {"webhookEvent":"jira:issue_created","timestamp":"%s"}
+          gitlab   | build              | {"build_created_at":"%s","object_kind":"build"}
           api      | deployment         | {"id":"1","service":"shop","at":"%s"}
           """)
   void singleDeliveriesOfEverySourceStopAtTheLimit(String source, String type, String body) {
