@@ -33,6 +33,14 @@ public final class Authenticator {
     this.organisations = organisations;
   }
 
+  /**
+   * The source of an authenticated delivery, as it was configured at that moment.
+   *
+   * @param secret the secret that matched
+   * @param rateLimit that of the source's organisation; the request has already taken one token
+   */
+  public record Source(Provider provider, Secret secret, Optional<TokenBucket> rateLimit) {}
+
   /** Verifies the signature of the raw body, then applies the organisation's rate limit. */
   public Source authenticate(Delivery delivery) throws EarlyResponse {
     String org = delivery.org();

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.hookline.contract.ContentType;
 import dev.hookline.contract.MalformedBodyException;
+import dev.hookline.gateway.authenticate.Authenticator.Source;
 import dev.hookline.gateway.respond.EarlyResponse;
 import dev.hookline.gateway.respond.WebhookResponse;
 import dev.hookline.provider.Hmac;

@@ -4,12 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.hookline.gateway.authenticate.Authenticator;
 import dev.hookline.gateway.authenticate.OrganisationRegistry;
+import dev.hookline.gateway.http.WebhookHandler.PendingResponse;
 import dev.hookline.gateway.limit.Deadline;
 import dev.hookline.gateway.limit.InFlightLimiter;
 import dev.hookline.gateway.limit.InFlightLimiter.Permit;
 import dev.hookline.gateway.metrics.GatewayMetrics;
 import dev.hookline.gateway.respond.EarlyResponse;
-import dev.hookline.gateway.respond.PendingResponse;
 import dev.hookline.gateway.respond.Problem;
 import dev.hookline.gateway.respond.WebhookResponse;
 import dev.hookline.provider.Delivery;

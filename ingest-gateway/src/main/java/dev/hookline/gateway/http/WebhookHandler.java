@@ -3,7 +3,7 @@ package dev.hookline.gateway.http;
 import dev.hookline.contract.RecordLimit;
 import dev.hookline.contract.WebhookRecord;
 import dev.hookline.gateway.authenticate.Authenticator;
-import dev.hookline.gateway.authenticate.Source;
+import dev.hookline.gateway.authenticate.Authenticator.Source;
 import dev.hookline.gateway.claim.ClaimOutcome;
 import dev.hookline.gateway.claim.ClaimService;
 import dev.hookline.gateway.claim.ClaimService.Claim;
@@ -18,7 +18,6 @@ import dev.hookline.gateway.publish.BatchWindow;
 import dev.hookline.gateway.publish.EventPublisher;
 import dev.hookline.gateway.publish.PublishOutcome;
 import dev.hookline.gateway.respond.EarlyResponse;
-import dev.hookline.gateway.respond.PendingResponse;
 import dev.hookline.gateway.respond.WebhookResponse;
 import dev.hookline.provider.Delivery;
 import java.util.Optional;
@@ -50,6 +49,22 @@ public final class WebhookHandler {
   private final MonthLimit months;
   private final BatchWindow batches = new BatchWindow();
 
+  /**
+   * The pending result of handling a delivery.
+   *
+   * @param response completes within the deadline
+   * @param bodyReleased completes when nothing references the body any more, possibly after the
+   *     response
+   */
+  public record PendingResponse(
+      CompletableFuture<WebhookResponse> response, CompletableFuture<Void> bodyReleased) {
+
+    static PendingResponse of(WebhookResponse response) {
+      return new PendingResponse(
+          CompletableFuture.completedFuture(response), CompletableFuture.completedFuture(null));
+    }
+  }
+
   public WebhookHandler(
       Authenticator authenticator,
       RecordLimit recordLimit,
@@ -68,8 +83,7 @@ public final class WebhookHandler {
   }
 
   public PendingResponse handle(Delivery delivery, Permit permit, Deadline deadline) {
-    // Failures count only after authentication, so that a stranger cannot make the status report
-    // one.
+    // A stranger must not be able to make the status report a failure.
     boolean isAuthenticated = false;
     try {
       Source source = authenticator.authenticate(delivery);

@@ -5,6 +5,7 @@ import dev.hookline.contract.WebhookRecord;
 import dev.hookline.contract.WireRecord;
 import dev.hookline.gateway.GatewayConfig;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,6 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import org.apache.kafka.clients.CommonClientConfigs;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -97,9 +99,23 @@ public final class KafkaEventPublisher implements EventPublisher {
     }
   }
 
+  /** Returns the properties that the producer and the admin client share, in a new map. */
+  static Map<String, Object> sharedSettings(GatewayConfig.Kafka kafka) {
+    Map<String, Object> settings = new HashMap<>(kafka.clientProperties().properties());
+    settings.put(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG, kafka.bootstrapServers());
+    // A partition leader that is cut off from its cluster does not know that it has been replaced.
+    // With the default, a client would keep using the stale metadata for 5 minutes.
+    settings.put(CommonClientConfigs.METADATA_MAX_AGE_CONFIG, 5_000L);
+    // A client without an open connection tries one broker at a time. With the defaults, each
+    // attempt to reach a broker whose host has disappeared takes 10 to 30 s.
+    settings.put(CommonClientConfigs.SOCKET_CONNECTION_SETUP_TIMEOUT_MS_CONFIG, 3_000L);
+    settings.put(CommonClientConfigs.SOCKET_CONNECTION_SETUP_TIMEOUT_MAX_MS_CONFIG, 5_000L);
+    return settings;
+  }
+
   /** Returns the producer's properties in a new map. */
   public static Map<String, Object> settings(GatewayConfig.Kafka kafka, PublishTimeouts timeouts) {
-    Map<String, Object> settings = KafkaClientSettings.of(kafka);
+    Map<String, Object> settings = sharedSettings(kafka);
     settings.put(ProducerConfig.CLIENT_ID_CONFIG, "hookline-gateway");
     settings.put(ProducerConfig.ACKS_CONFIG, "all");
     // Idempotence is off on purpose. If the Kafka cluster is replaced, the new one reuses old

@@ -57,7 +57,7 @@ public final class TopicMonitor implements AutoCloseable {
   }
 
   static Map<String, Object> settings(GatewayConfig.Kafka kafka) {
-    Map<String, Object> settings = KafkaClientSettings.of(kafka);
+    Map<String, Object> settings = KafkaEventPublisher.sharedSettings(kafka);
     settings.put(AdminClientConfig.CLIENT_ID_CONFIG, "hookline-gateway-watch");
     settings.put(AdminClientConfig.REQUEST_TIMEOUT_MS_CONFIG, (int) TIMEOUT.toMillis());
     settings.put(AdminClientConfig.DEFAULT_API_TIMEOUT_MS_CONFIG, (int) TIMEOUT.toMillis());
