@@ -51,7 +51,7 @@ public final class Authenticator {
     if (HandshakeResponder.mayBeUnverified(provider, delivery.body().length)) {
       HandshakeResponder.answerUnverified(
           provider, delivery.body(), secret -> organisations.offerSecret(delivery, secret));
-      // It is no handshake, so the headers are no longer excused.
+      // It is not a handshake, so the checks that were skipped to read its body apply now.
       checkHeaders(org, source, delivery.headers(), delivery.receivedAt());
     }
     Optional<Secret> secret = organisations.verify(provider, delivery);
