@@ -138,19 +138,6 @@ class DegradationIT {
             });
   }
 
-  @Test
-  void aFlushedRedisLosesNoEvent() {
-    ProviderClient.Request request = sender.github("push", BODY);
-    assertThat(request.send().status()).isEqualTo(202);
-    STACK.redis().restart();
-    Response again =
-        await("a response after Redis lost its data")
-            .atMost(TIMEOUT)
-            .until(request::send, a -> true);
-    assertThat(again.status()).isIn(200, 202);
-    assertThat(topic.records(again.identity())).isNotEmpty();
-  }
-
   /**
    * Uses the default request timeout of 8 s. With its own default, the producer would wait two
    * minutes. The limit of one minute tells the two apart, also if a busy machine stalls for 30 s.

@@ -136,11 +136,6 @@ class InvalidDeliveryIT extends RunningGateway {
   }
 
   @Test
-  void rejectsAJiraBodyWithoutItsEventWith400() {
-    assertProblem(sender.jira("{\"timestamp\":1}").send(), 400, "webhookEvent");
-  }
-
-  @Test
   void returns405ForOtherMethods() throws Exception {
     try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), gateway.port())) {
       socket

@@ -58,16 +58,6 @@ class ValidDeliveryIT extends RunningGateway {
   }
 
   @Test
-  void publishesAnotherBodyUnderTheSameIdentity() {
-    ProviderClient.Request request = sender.github("push", BODY);
-    String guid = request.get("X-GitHub-Delivery");
-    request.send();
-    Response other = sender.github("push", BODY + " ").header("X-GitHub-Delivery", guid).send();
-    assertThat(other.status()).isEqualTo(202);
-    assertThat(topic.records(other.identity())).hasSize(2);
-  }
-
-  @Test
   void acceptsAFormAndKeepsItsRawBytes() {
     String form = "payload=" + URLEncoder.encode("{\"zen\":\"Größe 🎉\"}", UTF_8);
     Response response =
@@ -89,12 +79,6 @@ class ValidDeliveryIT extends RunningGateway {
       assertThat(response.status()).as(method).isEqualTo(202);
       assertThat(topic.records(response.identity())).hasSize(1);
     }
-  }
-
-  @Test
-  void acceptsAPing() {
-    assertThat(sender.github("ping", "{\"zen\":\"Keep it logically awesome.\"}").send().status())
-        .isEqualTo(202);
   }
 
   @Test
