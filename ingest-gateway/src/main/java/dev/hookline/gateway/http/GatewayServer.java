@@ -2,8 +2,14 @@ package dev.hookline.gateway.http;
 
 import dev.hookline.contract.RecordLimit;
 import dev.hookline.gateway.GatewayConfig;
-import dev.hookline.gateway.idempotency.ClaimService;
+import dev.hookline.gateway.authenticate.Authenticator;
+import dev.hookline.gateway.authenticate.OrganisationRegistry;
+import dev.hookline.gateway.claim.ClaimService;
+import dev.hookline.gateway.limit.InFlightLimiter;
+import dev.hookline.gateway.limit.MonthLimit;
+import dev.hookline.gateway.metrics.GatewayMetrics;
 import dev.hookline.gateway.publish.EventPublisher;
+import dev.hookline.gateway.respond.Problem;
 import dev.hookline.provider.Provider;
 import dev.hookline.provider.Providers;
 import dev.hookline.provider.api.ApiProvider;
@@ -72,14 +78,21 @@ public final class GatewayServer implements AutoCloseable {
             new ThreadPoolExecutor.CallerRunsPolicy());
     metrics.registerInFlight(requests);
     organisations = new OrganisationRegistry(config.organisations(), metrics);
-    DeliveryValidator validator = new DeliveryValidator(organisations);
+    Authenticator authenticator = new Authenticator(organisations);
     RecordLimit recordLimit = new RecordLimit(config.kafka().maxRecordSize());
     MonthLimit months = new MonthLimit(System::nanoTime);
     WebhookHandler handler =
-        new WebhookHandler(validator, recordLimit, claims, publisher, writers, metrics, months);
+        new WebhookHandler(authenticator, recordLimit, claims, publisher, writers, metrics, months);
     WebhookEndpoint endpoint =
         new WebhookEndpoint(
-            validator, handler, requests, limits.requestTimeout(), clock, timer, metrics);
+            organisations,
+            authenticator,
+            handler,
+            requests,
+            limits.requestTimeout(),
+            clock,
+            timer,
+            metrics);
     server =
         HttpServers.create(
             config.listen(), THREADS, javalin -> configure(javalin, config, endpoint, metrics));
@@ -200,7 +213,7 @@ public final class GatewayServer implements AutoCloseable {
     writers.shutdown();
   }
 
-  static Thread daemon(Runnable task, String name) {
+  private static Thread daemon(Runnable task, String name) {
     Thread thread = new Thread(task, name);
     thread.setDaemon(true);
     return thread;
