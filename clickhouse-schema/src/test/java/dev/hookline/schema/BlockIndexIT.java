@@ -21,11 +21,11 @@ class BlockIndexIT {
   private static final int GRANULE_ROWS = 8192;
   private static final int BLOCKS = 30;
 
-  private static TestDatabase database;
+  private static ScratchDatabase database;
 
   @BeforeAll
   static void migrate() {
-    database = TestDatabase.migrated(STACK.clickHouse());
+    database = ScratchDatabase.migrated(STACK.clickHouse());
   }
 
   @AfterAll

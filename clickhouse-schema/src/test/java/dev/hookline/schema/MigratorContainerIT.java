@@ -79,7 +79,7 @@ class MigratorContainerIT extends MigratorContract {
   void anExistingUserKeepsItsPasswordAndIsGrantedTheNewDatabase() throws Exception {
     new Migrator(database().settings()).migrate();
     MigrationSettings all = database().settings();
-    try (TestDatabase next = new TestDatabase(clickHouse())) {
+    try (ScratchDatabase next = new ScratchDatabase(clickHouse())) {
       MigrationSettings otherSettings =
           new MigrationSettings(
               all.endpoint(),

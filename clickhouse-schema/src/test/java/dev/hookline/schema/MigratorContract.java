@@ -29,7 +29,7 @@ abstract class MigratorContract {
       Migration.of(
           "V103__b.sql", "CREATE TABLE IF NOT EXISTS ${database}.b (x Int8) ENGINE = Memory;");
 
-  private TestDatabase database;
+  private ScratchDatabase database;
 
   /** The server that the class runs on. */
   protected abstract ClickHouseServer clickHouse();
@@ -46,13 +46,13 @@ abstract class MigratorContract {
   }
 
   /** The database of the running test. */
-  protected final TestDatabase database() {
+  protected final ScratchDatabase database() {
     return database;
   }
 
   @BeforeEach
   void createDatabaseName() {
-    database = new TestDatabase(clickHouse());
+    database = new ScratchDatabase(clickHouse());
   }
 
   @AfterEach
@@ -190,7 +190,7 @@ abstract class MigratorContract {
             "");
     Migration slow = Migration.of("V102__slow.sql", "SELECT sleepEachRow(1) FROM numbers(3);");
     database.migrate(List.of(LOG));
-    Migrator migrator = TestDatabase.migrator(shortTimeout, List.of(LOG, slow), List.of());
+    Migrator migrator = ScratchDatabase.migrator(shortTimeout, List.of(LOG, slow), List.of());
     await("the timeout of the slow statement")
         .atMost(Duration.ofMinutes(5))
         .untilAsserted(

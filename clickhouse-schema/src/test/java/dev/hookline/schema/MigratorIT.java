@@ -58,17 +58,17 @@ class MigratorIT extends MigratorContract {
     Migration required = Migration.of("V102__u.sql", alter);
 
     MigrationReport report =
-        TestDatabase.migrator(restricted, List.of(LOG, optional), List.of()).migrate();
+        ScratchDatabase.migrator(restricted, List.of(LOG, optional), List.of()).migrate();
 
     assertThat(report.denied()).singleElement().asString().endsWith(alter);
     assertThat(recorded()).hasSize(1);
     assertThatThrownBy(
-            () -> TestDatabase.migrator(restricted, List.of(LOG, required), List.of()).migrate())
+            () -> ScratchDatabase.migrator(restricted, List.of(LOG, required), List.of()).migrate())
         .hasMessageContaining("ACCESS_DENIED");
 
     Migration dependent = Migration.of("V103__u.sql", "-- hookline: optional\nSELECT missing");
     assertThat(
-            TestDatabase.migrator(restricted, List.of(LOG, optional, dependent), List.of())
+            ScratchDatabase.migrator(restricted, List.of(LOG, optional, dependent), List.of())
                 .migrate()
                 .denied())
         .as("a later file may need what was denied")

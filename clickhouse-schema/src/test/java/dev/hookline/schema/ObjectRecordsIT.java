@@ -36,7 +36,7 @@ class ObjectRecordsIT {
 
   @Test
   void eachTableHasTheColumnsOfItsRecord() {
-    try (TestDatabase database = TestDatabase.migrated(STACK.clickHouse())) {
+    try (ScratchDatabase database = ScratchDatabase.migrated(STACK.clickHouse())) {
       for (ObjectType type : ObjectTypes.all()) {
         List<String> expected = new ArrayList<>(List.of("ingest_block UUID"));
         for (ObjectType.Column column : type.columns()) {

@@ -16,7 +16,7 @@ class ReadingViewsIT extends SchemaContract {
   @RegisterExtension
   static final ServersExtension STACK = ServersExtension.with(ServerType.CLICKHOUSE);
 
-  private static TestDatabase database;
+  private static ScratchDatabase database;
 
   @Override
   protected Schema schema() {
@@ -24,7 +24,7 @@ class ReadingViewsIT extends SchemaContract {
   }
 
   @Override
-  protected TestDatabase database() {
+  protected ScratchDatabase database() {
     return database;
   }
 
@@ -45,7 +45,7 @@ class ReadingViewsIT extends SchemaContract {
 
   @BeforeAll
   static void migrate() {
-    database = TestDatabase.migrated(STACK.clickHouse());
+    database = ScratchDatabase.migrated(STACK.clickHouse());
   }
 
   @AfterAll

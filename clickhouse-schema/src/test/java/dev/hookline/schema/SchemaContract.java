@@ -21,7 +21,7 @@ public abstract class SchemaContract {
   protected abstract Schema schema();
 
   /** Returns a database that has it. */
-  protected abstract TestDatabase database();
+  protected abstract ScratchDatabase database();
 
   /** Returns its tables that have a deduplication window, sorted by name. */
   protected abstract List<String> deduplicatedTables();

@@ -38,7 +38,7 @@ class ViewMigrationIT {
   private static final View TOTAL = total("sum(x) AS total");
   private static final View REPORT = plain("v_report", "SELECT * FROM ${database}.v_total");
 
-  private final TestDatabase database = new TestDatabase(STACK.clickHouse());
+  private final ScratchDatabase database = new ScratchDatabase(STACK.clickHouse());
 
   @AfterEach
   void drop() {

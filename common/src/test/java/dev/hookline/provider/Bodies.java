@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -100,6 +101,24 @@ public final class Bodies {
 
   public static NormalizedEvent normalize(String source, String eventType, byte[] body) {
     return event(NORMALIZER.normalize(record(source, eventType, body), 3, 42));
+  }
+
+  /** Normalizes a JSON body, and fails if it is rejected. */
+  public static NormalizedEvent normalize(
+      EventIdentity identity, String eventType, byte[] body, Instant receivedAt) {
+    return event(
+        NORMALIZER.normalize(
+            new WebhookRecord(
+                identity,
+                "h1",
+                identity.eventId(),
+                eventType,
+                ContentType.JSON,
+                receivedAt.truncatedTo(ChronoUnit.MILLIS),
+                ContentHash.of(body),
+                body),
+            0,
+            0));
   }
 
   public static NormalizedEvent event(NormalizeResult result) {

@@ -9,7 +9,7 @@ import dev.hookline.contract.EventIdentity;
 import dev.hookline.model.ModelObject;
 import dev.hookline.model.ObjectType;
 import dev.hookline.model.ObjectTypes;
-import dev.hookline.provider.EventLoader;
+import dev.hookline.provider.Bodies;
 import dev.hookline.testsupport.docs.Checkout;
 import java.io.IOException;
 import java.io.InputStream;
@@ -75,7 +75,7 @@ public final class TestObjects {
     for (Delivery delivery : deliveries) {
       String eventId = UUID.nameUUIDFromBytes(delivery.toString().getBytes(UTF_8)).toString();
       objects.addAll(
-          EventLoader.normalize(
+          Bodies.normalize(
                   new EventIdentity(org, delivery.source(), eventId),
                   delivery.eventType(),
                   delivery.body().getBytes(UTF_8),

@@ -9,7 +9,8 @@ import dev.hookline.audit.WaitBudget;
 import dev.hookline.clients.Sleeper;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.contract.EventIdentity;
-import dev.hookline.provider.EventLoader;
+import dev.hookline.provider.Bodies;
+import dev.hookline.schema.EventLoader;
 import dev.hookline.schema.MigrationSettings;
 import dev.hookline.schema.Migrator;
 import dev.hookline.standalone.servers.ServerType;
@@ -162,8 +163,7 @@ class FactComparisonIT {
     byte[] body = "{\"id\": \"%s\", \"service\": \"shop\"}".formatted(id).getBytes(UTF_8);
     EventLoader rows = new EventLoader();
     rows.add(
-        EventLoader.normalize(
-            new EventIdentity("acme", "api", id), "deployment", body, Instant.now()));
+        Bodies.normalize(new EventIdentity("acme", "api", id), "deployment", body, Instant.now()));
     rows.flush(FactComparisonIT::run);
   }
 

@@ -8,7 +8,7 @@ import dev.hookline.model.Issue;
 import dev.hookline.model.ModelObject;
 import dev.hookline.model.Origin;
 import dev.hookline.model.Repository;
-import dev.hookline.provider.EventLoader;
+import dev.hookline.schema.EventLoader;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.testsupport.junit.ServersExtension;

@@ -14,7 +14,7 @@ import dev.hookline.model.Repository;
 import dev.hookline.model.Tag;
 import dev.hookline.model.WorkflowRun;
 import dev.hookline.provider.Bodies;
-import dev.hookline.provider.EventLoader;
+import dev.hookline.schema.EventLoader;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -127,7 +127,7 @@ class FactStoreIT extends FactStoreFixture {
     for (Bodies.Example example : Bodies.githubExamples()) {
       EventIdentity identity = new EventIdentity("examples", "github", "e" + ++version);
       rows.addObjects(
-          EventLoader.normalize(identity, example.eventType(), example.bytes(), TIME).objects());
+          Bodies.normalize(identity, example.eventType(), example.bytes(), TIME).objects());
     }
     rows.flush(FactStoreIT::run);
     assertThat(store.catchUp()).isEmpty();

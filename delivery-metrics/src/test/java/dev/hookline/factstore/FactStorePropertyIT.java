@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.contract.EventIdentity;
 import dev.hookline.model.ModelObject;
-import dev.hookline.provider.EventLoader;
+import dev.hookline.provider.Bodies;
 import dev.hookline.simulator.acme.OrganisationHistory;
 import dev.hookline.simulator.organisation.Webhook;
 import java.time.Duration;
@@ -185,8 +185,7 @@ class FactStorePropertyIT extends FactStoreFixture {
 
   private static List<ModelObject> objectsOf(Webhook webhook) {
     EventIdentity identity = new EventIdentity("acme", webhook.source(), webhook.deliveryId());
-    return EventLoader.normalize(identity, webhook.eventType(), webhook.body(), webhook.at())
-        .objects();
+    return Bodies.normalize(identity, webhook.eventType(), webhook.body(), webhook.at()).objects();
   }
 
   private static void together(Runnable... actions) {

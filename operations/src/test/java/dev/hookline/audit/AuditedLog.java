@@ -18,7 +18,7 @@ import dev.hookline.contract.RecordCodec;
 import dev.hookline.contract.Topics;
 import dev.hookline.contract.WebhookRecord;
 import dev.hookline.contract.WireRecord;
-import dev.hookline.provider.EventLoader;
+import dev.hookline.schema.EventLoader;
 import dev.hookline.schema.MigrationSettings;
 import dev.hookline.schema.Migrator;
 import dev.hookline.schema.objects.StoredEventReader;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.clients.kafka.OffsetRanges;
-import dev.hookline.schema.TestDatabase;
+import dev.hookline.schema.ScratchDatabase;
 import dev.hookline.standalone.servers.clickhouse.ClickHouseServer;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -30,14 +30,14 @@ abstract class EventsByHourContract {
   private static final List<String> ROWS =
       List.of(row("push", "a", "10:20:00", 10), row("push", "b", "10:59:59.999", 20));
 
-  private TestDatabase database;
+  private ScratchDatabase database;
 
   /** The server that the class runs on. */
   protected abstract ClickHouseServer clickHouse();
 
   @BeforeEach
   void stopMerges() {
-    database = TestDatabase.migrated(clickHouse());
+    database = ScratchDatabase.migrated(clickHouse());
     database.run("SYSTEM STOP MERGES DB.normalized_events");
   }
 

@@ -6,8 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.kafka.OffsetRanges;
 import dev.hookline.contract.EventIdentity;
-import dev.hookline.provider.EventLoader;
+import dev.hookline.provider.Bodies;
 import dev.hookline.provider.NormalizedEvent;
+import dev.hookline.schema.EventLoader;
 import dev.hookline.schema.MigrationSettings;
 import dev.hookline.schema.Migrator;
 import dev.hookline.standalone.servers.ServerType;
@@ -153,7 +154,7 @@ class ObjectComparisonIT {
            "additions": 3, "created_at": "%2$s", "updated_at": "%3$s"}}"""
             .formatted(number, NOON, NOON.plusSeconds(60L * minute));
     EventIdentity identity = new EventIdentity("acme", "github", Integer.toString(offset));
-    return EventLoader.normalize(identity, "pull_request", body.getBytes(UTF_8), NOON);
+    return Bodies.normalize(identity, "pull_request", body.getBytes(UTF_8), NOON);
   }
 
   private static void store(NormalizedEvent... events) {

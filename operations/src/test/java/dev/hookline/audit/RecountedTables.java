@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.clients.kafka.OffsetRanges;
-import dev.hookline.schema.TestDatabase;
+import dev.hookline.schema.ScratchDatabase;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.testsupport.junit.ServersExtension;
 import java.util.ArrayList;
@@ -30,13 +30,13 @@ abstract class RecountedTables {
   static final String TEN = "\"2024-05-01T10:20:00Z\"";
   static final String ELEVEN = "\"2024-05-01T11:20:00.123Z\"";
 
-  static TestDatabase database;
+  static ScratchDatabase database;
   private final Map<String, List<String>> rows = new LinkedHashMap<>();
   int offset;
 
   @BeforeAll
   static void migrate() {
-    database = TestDatabase.migrated(STACK.clickHouse());
+    database = ScratchDatabase.migrated(STACK.clickHouse());
   }
 
   @AfterAll

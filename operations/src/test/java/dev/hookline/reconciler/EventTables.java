@@ -4,8 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.clients.gateway.OutgoingDelivery;
-import dev.hookline.provider.EventLoader;
+import dev.hookline.provider.Bodies;
 import dev.hookline.provider.NormalizedEvent;
+import dev.hookline.schema.EventLoader;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.simulator.organisation.Webhook;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
@@ -53,8 +54,7 @@ public class EventTables {
   /** Adds an event, which is inserted by the next {@link #flush}. */
   public void add(OutgoingDelivery delivery, Instant receivedAt) {
     NormalizedEvent event =
-        EventLoader.normalize(
-            delivery.identity(), delivery.eventType(), delivery.body(), receivedAt);
+        Bodies.normalize(delivery.identity(), delivery.eventType(), delivery.body(), receivedAt);
     // The event is marked as late, because the hourly view counts late events without the job.
     if (rows.add(event, Map.of("late", 1, "delivery_id", delivery.deliveryId())).length()
         > 30_000_000) {

@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.standalone.servers.ServerType;
-import dev.hookline.tables.typed.Shop;
+import dev.hookline.tables.typed.OrdersTable;
 import dev.hookline.testsupport.junit.ServersExtension;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,13 +31,13 @@ class UserTablesIT {
       new TableComparison.Scope(Instant.parse("2100-01-01T00:00:00Z"), Optional.empty(), List.of());
 
   @TempDir Path folder;
-  private Shop shop;
+  private OrdersTable shop;
   private UserTables tables;
   private TableUpdater updater;
 
   @BeforeEach
   void create() throws IOException {
-    shop = Shop.create(MigratedDatabase.empty(STACK.clickHouse()).writer(), folder);
+    shop = OrdersTable.create(MigratedDatabase.empty(STACK.clickHouse()).writer(), folder);
     tables = new UserTables(shop.writer());
     updater = shop.newUpdater();
     shop.store("e1", "{\"cents\": 7, \"l\": [1, null]}");
@@ -51,7 +51,7 @@ class UserTablesIT {
 
   @Test
   void theComparisonFindsMissingWrongAndSurplusRows() throws IOException {
-    shop.apply(Shop.FILE + "  l: {path: l.*, type: Int64}");
+    shop.apply(OrdersTable.FILE + "  l: {path: l.*, type: Int64}");
     assertThat(compare()).isEqualTo(new TableComparison(2, 0, 0, List.of()));
 
     shop.run("DELETE FROM typed_orders WHERE event_id = 'e1'");
@@ -81,7 +81,7 @@ class UserTablesIT {
     shop.expirePayloads();
     shop.run("DELETE FROM typed_orders WHERE event_id = 'e1'");
 
-    shop.apply(Shop.FILE + "types: [paid]");
+    shop.apply(OrdersTable.FILE + "types: [paid]");
     tables.fill();
     assertThat(poll("orders").failure()).contains("has lost 1 row");
     assertThat(tables.findLostRows()).hasSize(1);
@@ -108,10 +108,10 @@ class UserTablesIT {
     Files.writeString(
         folder.resolve("mean.sql"),
         "-- every: 999d\nSELECT intDiv(ifNull(sum(cents), 0), count()) AS cents FROM migrated_own.orders");
-    shop.apply(Shop.FILE);
+    shop.apply(OrdersTable.FILE);
     assertThat(shop.run("SELECT * FROM migrated_own.mean")).containsExactly("6");
 
-    shop.apply(Shop.FILE + "types: [refunded]");
+    shop.apply(OrdersTable.FILE + "types: [refunded]");
     assertThat(shop.run("SELECT * FROM migrated_own.mean")).isEmpty();
     assertThat(poll("mean").failure()).isNotEmpty();
   }
@@ -119,10 +119,10 @@ class UserTablesIT {
   @Test
   void aPayloadThatExpiredBeforeTheTableHadItsTypeIsNoLoss() throws IOException {
     shop.drop();
-    shop.apply(Shop.FILE + "types: [refunded]");
+    shop.apply(OrdersTable.FILE + "types: [refunded]");
     shop.expirePayloads();
 
-    shop.apply(Shop.FILE);
+    shop.apply(OrdersTable.FILE);
 
     assertThat(poll("orders").isUpToDate()).isTrue();
     assertThat(shop.read("cents")).containsExactly("NULL", "NULL");
@@ -131,7 +131,7 @@ class UserTablesIT {
   @Test
   void theProgressOfAnEarlierDefinitionDoesNotCount() throws IOException {
     assertThat(poll("orders").isUpToDate()).isTrue();
-    shop.apply(Shop.FILE + "types: [paid]");
+    shop.apply(OrdersTable.FILE + "types: [paid]");
     assertThat(tables.states(updater.progress()))
         .singleElement()
         .matches(table -> !table.isUpToDate());
@@ -148,7 +148,7 @@ class UserTablesIT {
     Files.writeString(
         folder.resolve("total.sql"),
         "-- every: 999d\nSELECT ifNull(sum(cents), 0) AS cents FROM migrated_own.orders");
-    shop.apply(Shop.FILE);
+    shop.apply(OrdersTable.FILE);
     assertThat(shop.run("SELECT * FROM migrated_own.total")).containsExactly("0");
     assertTotalOnceUpToDate();
 

@@ -11,7 +11,7 @@ import dev.hookline.maintenance.erasure.Term;
 import dev.hookline.outbox.OutboxConfig;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.standalone.servers.ServerType;
-import dev.hookline.tables.typed.Shop;
+import dev.hookline.tables.typed.OrdersTable;
 import dev.hookline.testsupport.junit.ServersExtension;
 import dev.hookline.testsupport.proxy.ClickHouseProxy;
 import java.io.IOException;
@@ -109,7 +109,7 @@ class PayloadRetentionTaskIT {
 
   @Test
   void aPayloadStaysUntilItsTypedRowExists(@TempDir Path folder) throws IOException {
-    Shop shop = Shop.create(writer, folder);
+    OrdersTable shop = OrdersTable.create(writer, folder);
     shop.store("e1", "{\"cents\": 7}");
     run("ALTER TABLE typed_orders DROP COLUMN string_street");
     shop.store("custom-other", "paid", "other", 0, 0, "{}");
@@ -118,7 +118,7 @@ class PayloadRetentionTaskIT {
     assertThat(run("SELECT event_id FROM normalized_events WHERE payload_expired"))
         .containsExactly("other");
 
-    shop.apply(Shop.FILE);
+    shop.apply(OrdersTable.FILE);
     shop.store("e2", "{\"cents\": 5}");
     expire();
 
@@ -133,7 +133,7 @@ class PayloadRetentionTaskIT {
   @ValueSource(booleans = {true, false})
   void anErasedTextDoesNotOutliveItsPayload(boolean restoresTheTableLast, @TempDir Path folder)
       throws IOException {
-    Shop shop = Shop.create(writer, folder);
+    OrdersTable shop = OrdersTable.create(writer, folder);
     erasures.add(List.of(new Term("ann@example.com", false, "given")));
     shop.store("e1", "{\"cents\": 7, \"buyer\": \"ann@example.com\", \"street\": \"Elm\"}");
     shop.store("e2", "{\"cents\": 5, \"buyer\": \"bob@example.com\", \"street\": \"Oak\"}");

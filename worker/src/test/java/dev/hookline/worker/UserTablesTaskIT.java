@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.standalone.servers.ServerType;
-import dev.hookline.tables.typed.Shop;
+import dev.hookline.tables.typed.OrdersTable;
 import dev.hookline.testsupport.junit.ServersExtension;
 import dev.hookline.testsupport.proxy.ClickHouseProxy;
 import java.io.IOException;
@@ -27,11 +27,11 @@ class UserTablesTaskIT {
   private static final String SUM = "SELECT count(), sum(cents) FROM migrated_own.orders";
 
   @TempDir Path folder;
-  private Shop shop;
+  private OrdersTable shop;
 
   @BeforeEach
   void create() throws IOException {
-    shop = Shop.create(MigratedDatabase.empty(STACK.clickHouse()).writer(), folder);
+    shop = OrdersTable.create(MigratedDatabase.empty(STACK.clickHouse()).writer(), folder);
   }
 
   @AfterEach
@@ -73,8 +73,8 @@ class UserTablesTaskIT {
 
   @Test
   void aSlowTableHoldsUpNoOtherTableAndIsNotStartedTwice() throws IOException {
-    Files.writeString(folder.resolve("blocked.yaml"), Shop.FILE);
-    shop.apply(Shop.FILE);
+    Files.writeString(folder.resolve("blocked.yaml"), OrdersTable.FILE);
+    shop.apply(OrdersTable.FILE);
     shop.run(
         """
         CREATE MATERIALIZED VIEW slow ENGINE = Null AS SELECT org FROM typed_blocked

@@ -20,7 +20,8 @@ import dev.hookline.chaos.checker.ViewsAgree;
 import dev.hookline.chaos.checker.Violation;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.contract.EventIdentity;
-import dev.hookline.provider.EventLoader;
+import dev.hookline.provider.Bodies;
+import dev.hookline.schema.EventLoader;
 import dev.hookline.schema.MigrationSettings;
 import dev.hookline.schema.Migrator;
 import dev.hookline.standalone.servers.ServerType;
@@ -281,7 +282,7 @@ class TablesReaderIT {
     for (int id = 1; id <= 3; id++) {
       String body = "{\"repository\": {\"id\": " + id + ", \"full_name\": \"acme/shop\"}}";
       EventIdentity identity = new EventIdentity("acme", "github", "e" + id);
-      rows.add(EventLoader.normalize(identity, "star", body.getBytes(UTF_8), Instant.now()));
+      rows.add(Bodies.normalize(identity, "star", body.getBytes(UTF_8), Instant.now()));
     }
     rows.flush(sql -> writer.text(sql, "TSV"));
     Observations correct = withObjects();

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hookline.contract.EventIdentity;
 import dev.hookline.model.ObjectType;
 import dev.hookline.model.ObjectTypes;
-import dev.hookline.provider.EventLoader;
+import dev.hookline.provider.Bodies;
 import dev.hookline.standalone.traffic.DeliverySpec;
 import dev.hookline.standalone.traffic.DeliverySpec.Expectation;
 import dev.hookline.standalone.traffic.ScheduledDelivery;
@@ -94,7 +94,7 @@ class ChaosWorkloadTest {
       DeliverySpec spec = delivery.spec();
       if (spec.expectation() == Expectation.ROW && spec.bodyHash().equals(spec.payloadHash())) {
         EventIdentity identity = EventIdentity.parse(spec.identity());
-        EventLoader.normalize(identity, spec.eventType(), delivery.request().body(), NOW)
+        Bodies.normalize(identity, spec.eventType(), delivery.request().body(), NOW)
             .objects()
             .forEach(object -> types.add(ObjectTypes.of(object)));
       }

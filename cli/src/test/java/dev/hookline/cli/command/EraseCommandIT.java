@@ -13,12 +13,13 @@ import dev.hookline.outbox.Message;
 import dev.hookline.outbox.Outbox;
 import dev.hookline.outbox.OutboxConfig;
 import dev.hookline.outbox.OutboxDatabase;
-import dev.hookline.provider.EventLoader;
+import dev.hookline.provider.Bodies;
+import dev.hookline.schema.EventLoader;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import dev.hookline.tables.UserTableMigrator;
-import dev.hookline.tables.typed.Shop;
+import dev.hookline.tables.typed.OrdersTable;
 import dev.hookline.testsupport.junit.ServersExtension;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,15 +50,14 @@ class EraseCommandIT {
             .getBytes(UTF_8);
     new EventLoader()
         .add(
-            EventLoader.normalize(
-                new EventIdentity("acme", "github", "1"), "push", push, Instant.now()))
+            Bodies.normalize(new EventIdentity("acme", "github", "1"), "push", push, Instant.now()))
         .flush(sql -> writer.text(sql, "TSV"));
     Path tables = Files.createDirectory(home.resolve("tables"));
     Files.writeString(
         tables.resolve("pushers.sql"),
         "-- every: 1d\nSELECT actor_login, JSONExtractString(payload, 'pusher', 'email') AS email FROM v_events_with_payloads WHERE source = 'github'");
-    Files.writeString(tables.resolve("orders.yaml"), Shop.FILE);
-    Shop shop = new Shop(writer, tables);
+    Files.writeString(tables.resolve("orders.yaml"), OrdersTable.FILE);
+    OrdersTable shop = new OrdersTable(writer, tables);
     shop.store("e1", "{\"cents\": 7, \"email\": \"al@example.com\"}");
     new UserTableMigrator(writer, line -> {}).apply(tables, "");
     String pushers = "SELECT * FROM " + writer.database() + "_own.pushers";

@@ -10,7 +10,7 @@ import dev.hookline.tables.UserTableMigrator;
 import java.nio.file.Files;
 import org.junit.jupiter.api.Test;
 
-class RecoverCommandIT extends ImportingInstallation {
+class RecoverCommandIT extends AuditedInstallation {
 
   @Test
   void aRecoveryFailsWhileAVanishedEventIsMissing() throws Exception {

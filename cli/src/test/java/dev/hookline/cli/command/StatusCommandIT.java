@@ -12,7 +12,7 @@ import java.io.IOException;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-class StatusCommandIT extends ImportingInstallation {
+class StatusCommandIT extends AuditedInstallation {
 
   @Test
   void textAndJsonHaveTheSameVerdictOnTheData() throws IOException {

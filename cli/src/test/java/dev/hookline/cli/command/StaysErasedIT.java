@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
  * Tests that an erased person does not reappear from Kafka or from an older backup. The person is
  * Abbott, the author of the events of {@link AuditedLog}.
  */
-class StaysErasedIT extends ImportingInstallation {
+class StaysErasedIT extends AuditedInstallation {
 
   @Test
   void inARejectWhoseRecordKafkaStillHas() {

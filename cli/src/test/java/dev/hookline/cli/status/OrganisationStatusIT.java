@@ -6,8 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.config.Urls;
 import dev.hookline.contract.EventIdentity;
-import dev.hookline.provider.EventLoader;
+import dev.hookline.provider.Bodies;
 import dev.hookline.provider.github.GitHubCommitParents;
+import dev.hookline.schema.EventLoader;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.status.Status;
@@ -33,7 +34,7 @@ class OrganisationStatusIT {
         .forEach(
             (type, at) ->
                 rows.add(
-                    EventLoader.normalize(
+                    Bodies.normalize(
                         new EventIdentity("acme", "github", type),
                         type,
                         "{}".getBytes(UTF_8),

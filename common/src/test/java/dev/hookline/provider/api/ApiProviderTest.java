@@ -12,8 +12,8 @@ import dev.hookline.model.DeploymentReport;
 import dev.hookline.model.IncidentReport;
 import dev.hookline.model.ModelObject;
 import dev.hookline.model.Versions;
+import dev.hookline.provider.Bodies;
 import dev.hookline.provider.Delivery;
-import dev.hookline.provider.EventLoader;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -38,7 +38,7 @@ class ApiProviderTest {
   private static ModelObject object(String type, String more, Instant receivedAt) {
     EventIdentity identity =
         new EventIdentity("acme", "api", ContentHash.ofEvent(type, body(more)));
-    return EventLoader.normalize(identity, type, body(more), receivedAt).objects().get(0);
+    return Bodies.normalize(identity, type, body(more), receivedAt).objects().get(0);
   }
 
   private static Optional<String> error(String type, byte[] body, ContentType contentType) {

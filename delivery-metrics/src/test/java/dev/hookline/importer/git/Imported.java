@@ -2,7 +2,7 @@ package dev.hookline.importer.git;
 
 import dev.hookline.clients.gateway.OutgoingDelivery;
 import dev.hookline.model.ModelObject;
-import dev.hookline.provider.EventLoader;
+import dev.hookline.provider.Bodies;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -30,7 +30,7 @@ record Imported(List<OutgoingDelivery> events, List<ModelObject> objects, List<S
     }
     for (OutgoingDelivery event : imported.events) {
       imported.objects.addAll(
-          EventLoader.normalize(event.identity(), event.eventType(), event.body(), Instant.now())
+          Bodies.normalize(event.identity(), event.eventType(), event.body(), Instant.now())
               .objects());
     }
     return imported;

@@ -7,13 +7,14 @@ import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Literals;
 import dev.hookline.contract.EventIdentity;
 import dev.hookline.factstore.FactStore;
-import dev.hookline.maintenance.erasure.Company;
 import dev.hookline.maintenance.erasure.ErasureConfig;
 import dev.hookline.maintenance.erasure.ErasureService;
 import dev.hookline.maintenance.erasure.PersonSearch;
+import dev.hookline.maintenance.erasure.SimulatedCompany;
 import dev.hookline.maintenance.erasure.Term;
 import dev.hookline.outbox.OutboxConfig;
-import dev.hookline.provider.EventLoader;
+import dev.hookline.provider.Bodies;
+import dev.hookline.schema.EventLoader;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.testsupport.junit.ServersExtension;
@@ -60,7 +61,7 @@ class FactErasureIT {
 
   @Test
   void noTraceStaysAndTheNumbersOfTeamsDo() {
-    Company.write(writer);
+    SimulatedCompany.write(writer);
     applyCatalog(CATALOG, 1);
     run(
         "INSERT INTO findings (org, series) VALUES ('acme', [('team', 'core', 'lead-time', 'no shift', 40)])");
@@ -76,14 +77,14 @@ class FactErasureIT {
 
     try (ErasureService erasures = erasures()) {
       assertThat(erasures.preview(terms, step -> {}).rows().keySet())
-          .containsExactlyInAnyOrderElementsOf(Company.tablesWithHerStrings(writer))
+          .containsExactlyInAnyOrderElementsOf(SimulatedCompany.tablesWithHerStrings(writer))
           .contains("catalogs", "fact_changes", "fact_reviews", "fact_teams");
       erasures.add(terms);
       erasures.sweep(step -> {});
       assertThat(erasures.warnings()).isEmpty();
       assertErased(numbers);
 
-      Company.write(writer);
+      SimulatedCompany.write(writer);
       applyCatalog(CATALOG, 2);
       FactStore.updateAll(writer);
       erasures.sweepNew(step -> {});
@@ -100,7 +101,7 @@ class FactErasureIT {
       at = at.plusSeconds(60);
       byte[] body = PUSH.formatted(at.getEpochSecond(), login).getBytes(UTF_8);
       EventIdentity identity = new EventIdentity("acme", "github", "e" + at.getEpochSecond());
-      events.add(EventLoader.normalize(identity, "push", body, at));
+      events.add(Bodies.normalize(identity, "push", body, at));
     }
     events.flush(sql -> writer.text(sql, "TSV"));
     applyCatalog("{\"teams\": {\"core\": [\"github:zquill\"]}}", 1);
@@ -115,10 +116,10 @@ class FactErasureIT {
   }
 
   private void assertErased(List<String> numbers) {
-    assertThat(Company.tablesWithHerStrings(writer)).isEmpty();
+    assertThat(SimulatedCompany.tablesWithHerStrings(writer)).isEmpty();
     FactStore.updateAll(writer);
     assertThat(NUMBERS.stream().map(this::run)).isEqualTo(numbers);
-    assertThat(Company.tablesWithHerStrings(writer)).as("with new facts").isEmpty();
+    assertThat(SimulatedCompany.tablesWithHerStrings(writer)).as("with new facts").isEmpty();
   }
 
   private ErasureService erasures() {

@@ -2,7 +2,7 @@ package dev.hookline.metrics.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hookline.cli.command.ImportingInstallation;
+import dev.hookline.cli.command.AuditedInstallation;
 import dev.hookline.factstore.FactStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,7 +13,7 @@ import org.eclipse.jgit.api.Git;
 import org.eclipse.jgit.lib.PersonIdent;
 import org.junit.jupiter.api.Test;
 
-class ImportGitCommandIT extends ImportingInstallation {
+class ImportGitCommandIT extends AuditedInstallation {
 
   @Test
   void theImportReturnsWhenTheFactsIncludeIt() throws Exception {

@@ -2,7 +2,7 @@ package dev.hookline.metrics.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hookline.cli.command.ImportingInstallation;
+import dev.hookline.cli.command.AuditedInstallation;
 import dev.hookline.importer.fake.FakeHistoryServer;
 import dev.hookline.simulator.organisation.SimulatedOrganisation;
 import java.time.Instant;
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
  * Tests that an erased person stays erased after an import from a provider or a clone that still
  * has the name.
  */
-class ImportStaysErasedIT extends ImportingInstallation {
+class ImportStaysErasedIT extends AuditedInstallation {
   @Test
   void afterAnImport() {
     erase();

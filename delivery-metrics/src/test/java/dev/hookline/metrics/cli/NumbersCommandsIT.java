@@ -4,10 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.cli.CommandRun;
+import dev.hookline.cli.TestInstallation;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.contract.EventIdentity;
 import dev.hookline.factstore.FactStore;
-import dev.hookline.provider.EventLoader;
+import dev.hookline.provider.Bodies;
+import dev.hookline.schema.EventLoader;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.testsupport.junit.ServersExtension;
@@ -30,7 +32,7 @@ class NumbersCommandsIT {
   static final ServersExtension STACK = ServersExtension.with(ServerType.CLICKHOUSE);
 
   private static MigratedDatabase database;
-  private static ReportsInstallation installation;
+  private static TestInstallation installation;
 
   @TempDir private static Path home;
 
@@ -47,8 +49,7 @@ class NumbersCommandsIT {
     for (String org : List.of("acme", "umbrella")) {
       for (String id : List.of("0", "1", "2")) {
         rows.add(
-            EventLoader.normalize(
-                new EventIdentity(org, "github", id), "push", push, Instant.now()));
+            Bodies.normalize(new EventIdentity(org, "github", id), "push", push, Instant.now()));
       }
     }
     // Both organisations only report through the API, and only wayne has ever had an incident.
@@ -65,11 +66,10 @@ class NumbersCommandsIT {
         """
             .formatted(Instant.now(), "a".repeat(40), Instant.now().minusSeconds(40 * 86_400L))
             .getBytes(UTF_8);
-    rows.add(
-        EventLoader.normalize(new EventIdentity("wayne", "git", "1"), "refs", tag, Instant.now()));
+    rows.add(Bodies.normalize(new EventIdentity("wayne", "git", "1"), "refs", tag, Instant.now()));
     rows.flush(sql -> writer.text(sql, "TSV"));
     FactStore.updateAll(writer);
-    installation = ReportsInstallation.create(home, database);
+    installation = TestInstallation.create(home, database);
   }
 
   @Test
@@ -200,7 +200,7 @@ class NumbersCommandsIT {
   void aConnectedOrganisationWithoutEventsIsNoTypo() throws Exception {
     String settings = "{\"secrets\": [{\"org\": \"empty\", \"source\": \"api\"}]}";
     try (StubServer admin = new StubServer().stub("/settings", settings)) {
-      ReportsInstallation withGateway = ReportsInstallation.create(home, database, admin.base());
+      TestInstallation withGateway = TestInstallation.create(home, database, admin.base());
       assertThat(withGateway.run("panel", "dora", "--org=empty").err())
           .contains("no event of 'empty' has arrived yet", "catalog suggest --org empty");
       withGateway.assertFails("did you mean acme?", "panel", "dora", "--org=acm");
@@ -310,8 +310,7 @@ class NumbersCommandsIT {
         {"id": "%s", "service": "%s", "%s": "%s"}
         """
             .formatted(id, service, timeField, at);
-    rows.add(
-        EventLoader.normalize(new EventIdentity(org, "api", id), type, body.getBytes(UTF_8), at));
+    rows.add(Bodies.normalize(new EventIdentity(org, "api", id), type, body.getBytes(UTF_8), at));
   }
 
   private static String lastWeek(String command) {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hookline.cli.CommandRun;
-import dev.hookline.cli.command.ImportingInstallation;
+import dev.hookline.cli.command.AuditedInstallation;
 import dev.hookline.clients.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,7 +14,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Tests what the delivery metrics add to the pipeline's commands, without a running worker. */
-class PipelineCommandsIT extends ImportingInstallation {
+class PipelineCommandsIT extends AuditedInstallation {
 
   @Test
   void theStatusNamesOnlyTheOrganisationThatIsBehind() throws IOException {

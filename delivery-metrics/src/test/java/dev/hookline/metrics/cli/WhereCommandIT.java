@@ -7,9 +7,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hookline.cli.CommandRun;
 import dev.hookline.cli.HooklineMain;
+import dev.hookline.cli.TestInstallation;
 import dev.hookline.contract.EventIdentity;
 import dev.hookline.factstore.FactStore;
-import dev.hookline.provider.EventLoader;
+import dev.hookline.provider.Bodies;
+import dev.hookline.schema.EventLoader;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.simulator.organisation.SimulatedOrganisation;
 import dev.hookline.simulator.organisation.SimulatedPullRequest;
@@ -48,7 +50,7 @@ class WhereCommandIT {
   static final ServersExtension SERVERS = ServersExtension.with(ServerType.CLICKHOUSE);
 
   @TempDir private static Path home;
-  private static ReportsInstallation installation;
+  private static TestInstallation installation;
 
   @BeforeAll
   static void insertEvents() throws IOException {
@@ -70,15 +72,15 @@ class WhereCommandIT {
     EventLoader rows = new EventLoader();
     for (Webhook hook : webhooks) {
       EventIdentity identity = new EventIdentity("umbrella", hook.source(), hook.deliveryId());
-      rows.add(EventLoader.normalize(identity, hook.eventType(), hook.body(), hook.at()));
+      rows.add(Bodies.normalize(identity, hook.eventType(), hook.body(), hook.at()));
     }
     rows.add(
-        EventLoader.normalize(
+        Bodies.normalize(
             new EventIdentity("acme", "github", "1"), "ping", "{}".getBytes(UTF_8), Instant.now()));
     MigratedDatabase database = MigratedDatabase.empty(SERVERS.clickHouse());
     rows.flush(sql -> database.writer().text(sql, "TSV"));
     FactStore.updateAll(database.writer());
-    installation = ReportsInstallation.create(home, database);
+    installation = TestInstallation.create(home, database);
   }
 
   @Test

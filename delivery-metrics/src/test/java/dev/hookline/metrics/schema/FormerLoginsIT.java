@@ -2,7 +2,7 @@ package dev.hookline.metrics.schema;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hookline.schema.TestDatabase;
+import dev.hookline.schema.ScratchDatabase;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.testsupport.junit.ServersExtension;
 import org.junit.jupiter.api.Test;
@@ -18,7 +18,7 @@ class FormerLoginsIT {
 
   @Test
   void theCatalogMatchesAFormerLoginUnlessAnotherAccountHasIt() {
-    try (TestDatabase database = TestDatabase.migrated(STACK.clickHouse())) {
+    try (ScratchDatabase database = ScratchDatabase.migrated(STACK.clickHouse())) {
       database.run(
           """
           INSERT INTO DB.accounts (org, source, kind, account_id, login, version, key_login)

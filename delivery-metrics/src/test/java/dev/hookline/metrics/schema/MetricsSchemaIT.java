@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.schema.Schema;
 import dev.hookline.schema.SchemaContract;
-import dev.hookline.schema.TestDatabase;
+import dev.hookline.schema.ScratchDatabase;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.testsupport.junit.ServersExtension;
 import java.util.List;
@@ -20,7 +20,7 @@ class MetricsSchemaIT extends SchemaContract {
   @RegisterExtension
   static final ServersExtension STACK = ServersExtension.with(ServerType.CLICKHOUSE);
 
-  private static TestDatabase database;
+  private static ScratchDatabase database;
 
   static Schema metrics() {
     return Schema.all().stream()
@@ -31,7 +31,7 @@ class MetricsSchemaIT extends SchemaContract {
 
   @BeforeAll
   static void migrate() {
-    database = TestDatabase.migrated(STACK.clickHouse());
+    database = ScratchDatabase.migrated(STACK.clickHouse());
   }
 
   @AfterAll
@@ -45,7 +45,7 @@ class MetricsSchemaIT extends SchemaContract {
   }
 
   @Override
-  protected TestDatabase database() {
+  protected ScratchDatabase database() {
     return database;
   }
 

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.factstore.FactStore;
-import dev.hookline.provider.EventLoader;
 import dev.hookline.provider.NormalizedEvent;
+import dev.hookline.schema.EventLoader;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import java.io.IOException;

@@ -13,11 +13,12 @@ import dev.hookline.factstore.StoredCatalog;
 import dev.hookline.model.Push;
 import dev.hookline.panels.PeopleVisibility;
 import dev.hookline.panels.ResultTable;
-import dev.hookline.provider.EventLoader;
+import dev.hookline.provider.Bodies;
 import dev.hookline.reports.panel.PanelFilter;
 import dev.hookline.reports.panel.PanelReader;
 import dev.hookline.reports.panel.Panels;
 import dev.hookline.reports.panel.WarningReader.Warning;
+import dev.hookline.schema.EventLoader;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.testsupport.docs.Checkout;
@@ -63,7 +64,7 @@ class GuessAssumptionsIT {
       EventIdentity identity =
           new EventIdentity("flux", delivery.path("source").asText(), "e" + id++);
       byte[] body = delivery.path("body").toString().getBytes(UTF_8);
-      events.add(EventLoader.normalize(identity, delivery.path("event").asText(), body, NOW));
+      events.add(Bodies.normalize(identity, delivery.path("event").asText(), body, NOW));
     }
     events.flush(sql -> database.writer().text(sql, "TSV"));
     FactStore.updateAll(database.writer());

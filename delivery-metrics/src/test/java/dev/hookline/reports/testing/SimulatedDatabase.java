@@ -9,8 +9,9 @@ import dev.hookline.factstore.FactStore;
 import dev.hookline.model.DeploymentStatus;
 import dev.hookline.model.ModelObject;
 import dev.hookline.model.WorkflowRun;
-import dev.hookline.provider.EventLoader;
+import dev.hookline.provider.Bodies;
 import dev.hookline.provider.NormalizedEvent;
+import dev.hookline.schema.EventLoader;
 import dev.hookline.simulator.organisation.Webhook;
 import java.time.Instant;
 import java.util.List;
@@ -42,8 +43,7 @@ public final class SimulatedDatabase {
       // Mark the events as late, because the hourly view counts late events without the job's
       // windows.
       rows.add(
-          EventLoader.normalize(identity, hook.eventType(), hook.body(), hook.at()),
-          Map.of("late", 1));
+          Bodies.normalize(identity, hook.eventType(), hook.body(), hook.at()), Map.of("late", 1));
     }
     return this;
   }
@@ -59,7 +59,7 @@ public final class SimulatedDatabase {
   /** Adds an organisation whose only event is a deployment that was reported to the API. */
   public SimulatedDatabase reportDeployment(String org, Instant at) {
     byte[] body = "{\"id\": \"1\", \"service\": \"orders\"}".getBytes(UTF_8);
-    rows.add(EventLoader.normalize(new EventIdentity(org, "api", "1"), "deployment", body, at));
+    rows.add(Bodies.normalize(new EventIdentity(org, "api", "1"), "deployment", body, at));
     return this;
   }
 
@@ -79,7 +79,7 @@ public final class SimulatedDatabase {
       byte[] body =
           new String(hook.body(), UTF_8).replace("\"incident\"", "\"outage\"").getBytes(UTF_8);
       NormalizedEvent event =
-          EventLoader.normalize(
+          Bodies.normalize(
               new EventIdentity(org, "github", hook.deliveryId()),
               hook.eventType(),
               body,
@@ -97,7 +97,7 @@ public final class SimulatedDatabase {
       }
     }
     rows.add(
-        EventLoader.normalize(
+        Bodies.normalize(
             new EventIdentity(org, "gitlab", "1"), "push", "{}".getBytes(UTF_8), Instant.now()));
     return this;
   }

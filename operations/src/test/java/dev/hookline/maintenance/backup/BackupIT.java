@@ -12,7 +12,7 @@ import dev.hookline.standalone.servers.DataDirectory;
 import dev.hookline.standalone.servers.FileTree;
 import dev.hookline.standalone.servers.Password;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
-import dev.hookline.tables.typed.Shop;
+import dev.hookline.tables.typed.OrdersTable;
 import dev.hookline.testsupport.proxy.ClickHouseProxy;
 import java.io.IOException;
 import java.net.URI;
@@ -449,8 +449,8 @@ class BackupIT {
 
   @Test
   void restoresTypedValuesWhosePayloadsAreGone(@TempDir Path tables) throws IOException {
-    Shop shop =
-        Shop.create(
+    OrdersTable shop =
+        OrdersTable.create(
             new ClickHouseClient(
                 writer.url(),
                 MigrationSettings.MIGRATION,
@@ -462,7 +462,7 @@ class BackupIT {
     shop.expirePayloads();
     Backup backup = backups.create(true);
     shop.drop();
-    shop.apply(Shop.FILE);
+    shop.apply(OrdersTable.FILE);
     assertThat(shop.read("cents")).containsExactly("NULL");
 
     backups.restore(backup, step -> {});

@@ -7,7 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.contract.EventIdentity;
 import dev.hookline.outbox.OutboxConfig;
-import dev.hookline.provider.EventLoader;
+import dev.hookline.provider.Bodies;
+import dev.hookline.schema.EventLoader;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.testsupport.junit.ServersExtension;
@@ -196,7 +197,7 @@ class AmbiguousLoginDetectorIT {
 
   private void store(String payload) {
     EventIdentity identity = new EventIdentity("acme", "github", Integer.toString(++pushes));
-    events.add(EventLoader.normalize(identity, "star", payload.getBytes(UTF_8), Instant.now()));
+    events.add(Bodies.normalize(identity, "star", payload.getBytes(UTF_8), Instant.now()));
   }
 
   private PersonSearch.Result find(String given, List<String> everywhere) {
@@ -207,7 +208,7 @@ class AmbiguousLoginDetectorIT {
   private void push(String org, Author author, String subject, String path) {
     String body = PUSH.formatted(++pushes, author.login(), org, author.name(), subject, path);
     EventIdentity identity = new EventIdentity(org, "github", Integer.toString(pushes));
-    events.add(EventLoader.normalize(identity, "push", body.getBytes(UTF_8), Instant.now()));
+    events.add(Bodies.normalize(identity, "push", body.getBytes(UTF_8), Instant.now()));
   }
 
   private List<String> run(String sql) {

@@ -14,7 +14,7 @@ import dev.hookline.standalone.servers.DataDirectory;
 import dev.hookline.standalone.servers.Password;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import dev.hookline.tables.TableUpdater;
-import dev.hookline.tables.typed.Shop;
+import dev.hookline.tables.typed.OrdersTable;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -112,7 +112,7 @@ class CurrentStateIT {
     long seed = Long.getLong("seed", System.nanoTime());
     Random random = new Random(seed);
     List<Event> events = IntStream.range(0, 400).mapToObj(i -> event(i, random)).toList();
-    Shop shop = new Shop(writer, folder);
+    OrdersTable shop = new OrdersTable(writer, folder);
     shop.apply(FILE + "version: revision");
     deliver(shop, events, random);
     assertBothRules(shop, FILE, events, "-Dseed=" + seed);
@@ -166,7 +166,7 @@ class CurrentStateIT {
   }
 
   /** Stores the events in any order, and half of them again with a later time of receipt. */
-  private static void deliver(Shop shop, List<Event> events, Random random) {
+  private static void deliver(OrdersTable shop, List<Event> events, Random random) {
     List<String> rows = new ArrayList<>();
     events.forEach(event -> rows.add(event.row(0)));
     events.stream().filter(event -> random.nextBoolean()).forEach(event -> rows.add(event.row(9)));
@@ -180,8 +180,8 @@ class CurrentStateIT {
     }
   }
 
-  private static void assertBothRules(Shop shop, String file, List<Event> events, String when)
-      throws IOException {
+  private static void assertBothRules(
+      OrdersTable shop, String file, List<Event> events, String when) throws IOException {
     String column = file.contains("amount") ? "amount" : "cents";
     for (boolean byVersion : List.of(true, false)) {
       assertThat(shop.apply(file + (byVersion ? "version: revision" : ""))).doesNotContain("error");

@@ -10,7 +10,7 @@ import dev.hookline.outbox.OutboxConfig;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.tables.derived.DerivedTableRefresher;
-import dev.hookline.tables.typed.Shop;
+import dev.hookline.tables.typed.OrdersTable;
 import dev.hookline.testsupport.junit.ServersExtension;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -40,16 +40,16 @@ class DerivedTableErasureIT {
       GROUP BY email SETTINGS max_block_size = 1""";
 
   @TempDir Path home;
-  private Shop shop;
+  private OrdersTable shop;
   private String table;
 
   @BeforeEach
   void create() throws IOException {
-    shop = Shop.create(MigratedDatabase.empty(STACK.clickHouse()).writer(), home);
+    shop = OrdersTable.create(MigratedDatabase.empty(STACK.clickHouse()).writer(), home);
     table = shop.writer().database() + "_own.emails";
     store("e1", ANN);
     Files.writeString(home.resolve("emails.sql"), EMAILS.formatted(shop.writer().database()));
-    assertThat(shop.apply(Shop.FILE)).contains("created " + table);
+    assertThat(shop.apply(OrdersTable.FILE)).contains("created " + table);
     try (ErasureService erasures = open(shop.writer())) {
       erasures.add(List.of(new Term("ann@example.com", false, "given")));
     }

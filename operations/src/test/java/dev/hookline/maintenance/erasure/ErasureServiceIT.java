@@ -38,7 +38,10 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Erases Barbara from the {@link Company}. The tests run in order, and build on each other. */
+/**
+ * Erases Barbara from the {@link SimulatedCompany}. The tests run in order, and build on each
+ * other.
+ */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ErasureServiceIT {
 
@@ -72,7 +75,7 @@ class ErasureServiceIT {
     outbox = new OutboxDatabase(postgres);
     erasures = new ErasureService(writer, ErasureConfigs.in(home.resolve("erasures")), postgres);
 
-    Company.write(writer);
+    SimulatedCompany.write(writer);
     run(
         "INSERT INTO audits (audited_at, report) VALUES (now(), '{\"examples\":[\"jira bliskov: 1\"]}')");
     run(
@@ -155,7 +158,7 @@ class ErasureServiceIT {
     assertThat(run("SELECT isNull(payload) FROM rejected_events")).containsExactly("1");
     assertThat(run("SELECT command FROM system.mutations WHERE database = currentDatabase()"))
         .isNotEmpty()
-        .noneMatch(command -> command.matches("(?s).*(" + Company.HER_STRINGS + ").*"));
+        .noneMatch(command -> command.matches("(?s).*(" + SimulatedCompany.HER_STRINGS + ").*"));
     assertThat(erasures.sweep(step -> {})).as("a second time").isEmpty();
     assertThat(
             String.join("", erasures.warnings())
@@ -178,7 +181,7 @@ class ErasureServiceIT {
     assertThat(steps).noneMatch(step -> step.contains("normalized_events"));
     run("ALTER TABLE audits DELETE WHERE report = 'barbara' SETTINGS mutations_sync = 2");
 
-    Company.write(writer);
+    SimulatedCompany.write(writer);
     sendMessage("second");
     erasures.sweepNew(step -> {});
 
@@ -209,7 +212,7 @@ class ErasureServiceIT {
       Path file = home.resolve("erasures").resolve(name);
       assertThat(Files.getPosixFilePermissions(file))
           .isEqualTo(PosixFilePermissions.fromString("rw-------"));
-      assertThat(Files.readString(file)).doesNotContainPattern(Company.HER_STRINGS);
+      assertThat(Files.readString(file)).doesNotContainPattern(SimulatedCompany.HER_STRINGS);
     }
   }
 
@@ -232,7 +235,7 @@ class ErasureServiceIT {
         "INSERT INTO normalized_events SELECT * REPLACE ('later' AS event_id, 'bliskov' AS person_id,"
             + " generateUUIDv7() AS ingest_block)"
             + " FROM (SELECT * FROM normalized_events FINAL WHERE event_id = 'issue')");
-    Company.writeHour(writer);
+    SimulatedCompany.writeHour(writer);
 
     erasures.sweepNew(step -> {});
 
@@ -257,12 +260,12 @@ class ErasureServiceIT {
 
   /** Returns the tables in which any column of any stored row has one of Barbara's strings. */
   private static List<String> traces() {
-    List<String> tables = new ArrayList<>(Company.tablesWithHerStrings(writer));
+    List<String> tables = new ArrayList<>(SimulatedCompany.tablesWithHerStrings(writer));
     tables.addAll(
         outbox.query(
             "SELECT DISTINCT 'outbox' FROM outbox WHERE outbox::text || convert_from(body, 'UTF8') ~ ?",
             row -> row.getString(1),
-            Company.HER_STRINGS));
+            SimulatedCompany.HER_STRINGS));
     return tables;
   }
 

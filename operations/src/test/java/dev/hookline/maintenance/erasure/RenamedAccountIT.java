@@ -6,7 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.contract.EventIdentity;
 import dev.hookline.outbox.OutboxConfig;
-import dev.hookline.provider.EventLoader;
+import dev.hookline.provider.Bodies;
+import dev.hookline.schema.EventLoader;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.testsupport.junit.ServersExtension;
@@ -36,7 +37,7 @@ class RenamedAccountIT {
       at = at.plusSeconds(60);
       byte[] body = PUSH.formatted(at.getEpochSecond(), login).getBytes(UTF_8);
       EventIdentity identity = new EventIdentity("acme", "github", "e" + at.getEpochSecond());
-      events.add(EventLoader.normalize(identity, "push", body, at));
+      events.add(Bodies.normalize(identity, "push", body, at));
     }
     events.flush(sql -> writer.text(sql, "TSV"));
 

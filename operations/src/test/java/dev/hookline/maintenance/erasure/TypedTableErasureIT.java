@@ -8,7 +8,7 @@ import dev.hookline.config.Settings;
 import dev.hookline.outbox.OutboxConfig;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.standalone.servers.ServerType;
-import dev.hookline.tables.typed.Shop;
+import dev.hookline.tables.typed.OrdersTable;
 import dev.hookline.tables.typed.TypedTableFiller;
 import dev.hookline.testsupport.junit.ServersExtension;
 import java.io.IOException;
@@ -37,12 +37,12 @@ class TypedTableErasureIT {
   private static final String COLUMNS = "cents, email, street, currency";
 
   @TempDir Path home;
-  private Shop shop;
+  private OrdersTable shop;
   private ErasureService erasures;
 
   @BeforeEach
   void create() throws IOException {
-    shop = Shop.create(MigratedDatabase.empty(STACK.clickHouse()).writer(), home);
+    shop = OrdersTable.create(MigratedDatabase.empty(STACK.clickHouse()).writer(), home);
     erasures =
         new ErasureService(
             shop.writer(),
@@ -134,7 +134,7 @@ class TypedTableErasureIT {
   @Test
   void anErasedNumberLeavesPayloadsAndColumnsAndIsListedWhereItStays() throws IOException {
     shop.apply(
-        Shop.FILE.replace("custom-shop", "[custom-shop, github]")
+        OrdersTable.FILE.replace("custom-shop", "[custom-shop, github]")
             + "  phones: {path: 'phones.*', type: 'Decimal(18, 2)'}\n"
             + "  customer: {path: customer, type: Float64, keep: true}\n");
     shop.store("e1", "{\"cents\": 0, \"phones\": [0, 4477009, null], \"street\": \"Elm\"}");
@@ -194,8 +194,8 @@ class TypedTableErasureIT {
   @Test
   void aTableThatCannotBeChangedStopsNoOtherTable() throws IOException {
     shop.store("e1", ORDER.formatted(1, "email", "ann"));
-    Files.writeString(home.resolve("broken.yaml"), Shop.FILE);
-    shop.apply(Shop.FILE);
+    Files.writeString(home.resolve("broken.yaml"), OrdersTable.FILE);
+    shop.apply(OrdersTable.FILE);
     shop.run("ALTER TABLE typed_broken MODIFY COLUMN string_email MATERIALIZED 'x'");
     try {
       assertThatThrownBy(() -> erasures.sweep(step -> {})).hasMessageContaining("typed_broken");

@@ -10,8 +10,9 @@ import dev.hookline.clients.progress.JobBarrier;
 import dev.hookline.clients.progress.ProgressListener;
 import dev.hookline.contract.EventIdentity;
 import dev.hookline.model.PullRequest;
-import dev.hookline.provider.EventLoader;
+import dev.hookline.provider.Bodies;
 import dev.hookline.provider.NormalizedEvent;
+import dev.hookline.schema.EventLoader;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.testsupport.junit.ServersExtension;
@@ -216,7 +217,7 @@ class RebuildIT {
          "pull_request": {"id": %2$d, "number": %2$d, "title": "%3$s", "state": "open",
            "created_at": "%4$s", "updated_at": "%5$s"}}"""
             .formatted("x".repeat(padding), number, id, NOON, NOON.plusSeconds(60L * minute));
-    return EventLoader.normalize(
+    return Bodies.normalize(
         new EventIdentity("acme", "github", id), "pull_request", body.getBytes(UTF_8), NOON);
   }
 

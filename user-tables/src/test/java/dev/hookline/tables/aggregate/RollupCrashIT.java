@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import dev.hookline.tables.TableUpdater;
-import dev.hookline.tables.typed.Shop;
+import dev.hookline.tables.typed.OrdersTable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,7 +35,7 @@ class RollupCrashIT {
       Files.writeString(
           folder.resolve("revenue.yaml"),
           "{from: orders, window: 1d, columns: {cents: sum(cents)}}");
-      Shop shop = Shop.create(MigratedDatabase.empty(server).writer(), folder);
+      OrdersTable shop = OrdersTable.create(MigratedDatabase.empty(server).writer(), folder);
       TableUpdater updater = shop.newUpdater();
       shop.catchUp(updater);
       shop.run(PLAIN_SUM);

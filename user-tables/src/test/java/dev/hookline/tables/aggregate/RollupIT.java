@@ -8,7 +8,7 @@ import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.tables.TableUpdater;
 import dev.hookline.tables.UserTables;
-import dev.hookline.tables.typed.Shop;
+import dev.hookline.tables.typed.OrdersTable;
 import dev.hookline.testsupport.junit.ServersExtension;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -39,12 +39,12 @@ class RollupIT {
           concat('{"cents": 1, "email": "', number, '"}'), generateUUIDv7() FROM numbers(%d)""";
 
   @TempDir Path folder;
-  private Shop shop;
+  private OrdersTable shop;
   private TableUpdater updater;
 
   @BeforeEach
   void create() throws IOException {
-    shop = Shop.create(MigratedDatabase.empty(STACK.clickHouse()).writer(), folder);
+    shop = OrdersTable.create(MigratedDatabase.empty(STACK.clickHouse()).writer(), folder);
     updater = shop.newUpdater();
   }
 
@@ -176,7 +176,7 @@ class RollupIT {
   @Test
   void aRollupOfARemovedColumnIsUnreadableUntilItsFileIsDeleted() throws IOException {
     follow(FILE + "groupBy: email");
-    assertThat(shop.apply(Shop.FILE.replace("  email", "#")))
+    assertThat(shop.apply(OrdersTable.FILE.replace("  email", "#")))
         .contains("revenue.yaml: groupBy", "cannot be read");
     assertThat(failure()).contains("is not stored");
     assertThat(shop.run("SHOW TABLES LIKE 'typed%'")).containsExactly("typed_orders");

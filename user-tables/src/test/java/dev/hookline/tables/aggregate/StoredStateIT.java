@@ -6,7 +6,7 @@ import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.tables.TableUpdater;
-import dev.hookline.tables.typed.Shop;
+import dev.hookline.tables.typed.OrdersTable;
 import dev.hookline.testsupport.junit.ServersExtension;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -38,12 +38,12 @@ class StoredStateIT {
       """;
 
   @TempDir Path folder;
-  private Shop shop;
+  private OrdersTable shop;
   private TableUpdater updater;
 
   @BeforeEach
   void create() throws IOException {
-    shop = Shop.create(MigratedDatabase.empty(STACK.clickHouse()).writer(), folder);
+    shop = OrdersTable.create(MigratedDatabase.empty(STACK.clickHouse()).writer(), folder);
     updater = shop.newUpdater();
   }
 

@@ -24,11 +24,11 @@ class TypedTableDraftIT {
   @RegisterExtension
   static final ServersExtension STACK = ServersExtension.with(ServerType.CLICKHOUSE);
 
-  private Shop shop;
+  private OrdersTable shop;
 
   @BeforeEach
   void create(@TempDir Path folder) {
-    shop = new Shop(MigratedDatabase.empty(STACK.clickHouse()).writer(), folder);
+    shop = new OrdersTable(MigratedDatabase.empty(STACK.clickHouse()).writer(), folder);
   }
 
   @AfterEach

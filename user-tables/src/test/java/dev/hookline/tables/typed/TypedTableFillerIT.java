@@ -31,11 +31,11 @@ class TypedTableFillerIT {
       FROM numbers(60)""";
 
   @TempDir Path folder;
-  private Shop shop;
+  private OrdersTable shop;
 
   @BeforeEach
   void create() throws IOException {
-    shop = Shop.create(MigratedDatabase.empty(STACK.clickHouse()).writer(), folder);
+    shop = OrdersTable.create(MigratedDatabase.empty(STACK.clickHouse()).writer(), folder);
   }
 
   @AfterEach

@@ -94,11 +94,11 @@ class TypedTablesIT {
       """;
 
   @TempDir Path folder;
-  private Shop shop;
+  private OrdersTable shop;
 
   @BeforeEach
   void create() throws IOException {
-    shop = Shop.create(MigratedDatabase.empty(STACK.clickHouse()).writer(), folder);
+    shop = OrdersTable.create(MigratedDatabase.empty(STACK.clickHouse()).writer(), folder);
   }
 
   @AfterEach
@@ -110,7 +110,7 @@ class TypedTablesIT {
   void aValueIsExactOrNullAndSpoilsNoOtherField() throws IOException {
     List<String[]> cases = CONVERSIONS.lines().map(line -> line.split(" \\| ", -1)).toList();
     List<String> types = cases.stream().map(fields -> fields[0]).distinct().toList();
-    StringBuilder file = new StringBuilder(Shop.FILE);
+    StringBuilder file = new StringBuilder(OrdersTable.FILE);
     types.forEach(
         type -> file.append("  c%d: {path: v, type: '%s'}\n".formatted(types.indexOf(type), type)));
     for (int i = 0; i < cases.size(); i++) {
@@ -166,19 +166,21 @@ class TypedTablesIT {
     shop.fill();
     assertThat(shop.apply()).isEmpty();
 
-    assertThat(shop.apply(Shop.FILE.replace("cents", "tax"))).contains("DROP COLUMN int64_cents");
+    assertThat(shop.apply(OrdersTable.FILE.replace("cents", "tax")))
+        .contains("DROP COLUMN int64_cents");
     assertThat(shop.read("tax")).containsExactly("NULL", "2");
     shop.expirePayloads();
-    shop.apply(Shop.FILE + "types: [refunded]");
+    shop.apply(OrdersTable.FILE + "types: [refunded]");
     assertThat(shop.read("cents")).isEmpty();
     shop.run("ALTER TABLE typed_orders DROP COLUMN int64_tax");
-    shop.apply(Shop.FILE);
-    assertThat(shop.apply(Shop.FILE.replace("Int64", "Float64")))
+    shop.apply(OrdersTable.FILE);
+    assertThat(shop.apply(OrdersTable.FILE.replace("Int64", "Float64")))
         .contains("error", "columns.cents.type");
-    shop.apply(Shop.FILE.replace("cents", "other"));
-    assertThat(shop.apply(Shop.FILE.replace("Int64", "Float64"))).contains("columns.cents.type");
-    shop.apply(Shop.FILE);
-    assertThat(shop.apply(Shop.FILE.replace("shop", "bank"))).contains("error", "source");
+    shop.apply(OrdersTable.FILE.replace("cents", "other"));
+    assertThat(shop.apply(OrdersTable.FILE.replace("Int64", "Float64")))
+        .contains("columns.cents.type");
+    shop.apply(OrdersTable.FILE);
+    assertThat(shop.apply(OrdersTable.FILE.replace("shop", "bank"))).contains("error", "source");
     Files.delete(folder.resolve("orders.yaml"));
     assertThat(shop.apply()).startsWith("kept");
 
@@ -213,7 +215,7 @@ class TypedTablesIT {
     shop.store("e1", "{\"cents\": 7, \"l\": [" + "1,".repeat(10_000) + "1]}");
     shop.store("e2", "{\"cents\": 5, \"l\": [" + "1,".repeat(9_999) + "1]}");
 
-    shop.apply(Shop.FILE + "  l: {path: l.*, type: Int64}");
+    shop.apply(OrdersTable.FILE + "  l: {path: l.*, type: Int64}");
 
     assertThat(shop.read("cents, length(l)")).containsExactly("7 0", "5 10000");
     assertThat(shop.run("SELECT event_id FROM typed_orders FINAL WHERE NOT readable"))
@@ -241,7 +243,7 @@ class TypedTablesIT {
     shop.store("e3", "{\"at\": 1782237600}");
 
     shop.apply(
-        Shop.FILE
+        OrdersTable.FILE
             + "  at: {path: at, type: DateTime, timeZone: Asia/Tokyo}\n"
             + "  day: {path: at, type: Date, timeZone: Asia/Tokyo}");
 
@@ -253,7 +255,7 @@ class TypedTablesIT {
     shop.store(
         "e1", "{\"cents\": 7, \"street\": \"Elm\", \"l\": [{\"n\": 1}, {\"n\": 2, \"m\": 2}]}");
     shop.store("e2", "{\"total\": 5, \"street\": \"1\"}");
-    String file = Shop.FILE + "  n: {path: l.*.n, type: Int64}\n";
+    String file = OrdersTable.FILE + "  n: {path: l.*.n, type: Int64}\n";
     assertThat(shop.apply(file)).contains("NULL in all rows", ": email, currency");
 
     assertThat(shop.apply(file.replace("path: cents", "path: total")))
@@ -342,21 +344,25 @@ class TypedTablesIT {
 
   @Test
   void aBadFileIsNamedWithItsKeyAndStopsNoOtherFile() throws IOException {
-    Files.writeString(folder.resolve("a.yaml"), Shop.FILE.replace("Int64", "Money"));
-    Files.writeString(folder.resolve("b.yml"), Shop.FILE.replace("path: cents", "path: a..b"));
-    Files.writeString(folder.resolve("c.yaml"), Shop.FILE.replace("cents:", "org:"));
-    Files.writeString(folder.resolve("d.yaml"), Shop.FILE.replace("keep", "kept"));
-    Files.writeString(folder.resolve("e.yaml"), Shop.FILE.replace("Int64", "Decimal(18, 2)"));
-    Files.writeString(folder.resolve("f-g.yaml"), Shop.FILE);
-    Files.writeString(folder.resolve("h.yaml"), Shop.FILE + "key: [order]");
-    Files.writeString(folder.resolve("i.yaml"), Shop.FILE + "deletedBy: [deleted]");
-    Files.writeString(folder.resolve("j.yaml"), Shop.FILE.replace("path: cents", "path: a.*.b.*"));
-    Files.writeString(folder.resolve("k.yaml"), Shop.FILE.replace("path: cents", "path: a|b"));
+    Files.writeString(folder.resolve("a.yaml"), OrdersTable.FILE.replace("Int64", "Money"));
     Files.writeString(
-        folder.resolve("l.yaml"), Shop.FILE.replace("Int64", "Date, timeZone: Tokyo"));
+        folder.resolve("b.yml"), OrdersTable.FILE.replace("path: cents", "path: a..b"));
+    Files.writeString(folder.resolve("c.yaml"), OrdersTable.FILE.replace("cents:", "org:"));
+    Files.writeString(folder.resolve("d.yaml"), OrdersTable.FILE.replace("keep", "kept"));
+    Files.writeString(
+        folder.resolve("e.yaml"), OrdersTable.FILE.replace("Int64", "Decimal(18, 2)"));
+    Files.writeString(folder.resolve("f-g.yaml"), OrdersTable.FILE);
+    Files.writeString(folder.resolve("h.yaml"), OrdersTable.FILE + "key: [order]");
+    Files.writeString(folder.resolve("i.yaml"), OrdersTable.FILE + "deletedBy: [deleted]");
+    Files.writeString(
+        folder.resolve("j.yaml"), OrdersTable.FILE.replace("path: cents", "path: a.*.b.*"));
+    Files.writeString(
+        folder.resolve("k.yaml"), OrdersTable.FILE.replace("path: cents", "path: a|b"));
+    Files.writeString(
+        folder.resolve("l.yaml"), OrdersTable.FILE.replace("Int64", "Date, timeZone: Tokyo"));
     Files.writeString(folder.resolve("empty.yaml"), "");
 
-    assertThat(shop.apply(Shop.FILE + "types: [paid]"))
+    assertThat(shop.apply(OrdersTable.FILE + "types: [paid]"))
         .contains(
             "a.yaml: columns.cents.type",
             "b.yml: columns.cents.path",

@@ -8,7 +8,7 @@ import dev.hookline.outbox.Message;
 import dev.hookline.outbox.TestOutbox;
 import dev.hookline.status.RecoveryState;
 import dev.hookline.tables.TableUpdater;
-import dev.hookline.tables.typed.Shop;
+import dev.hookline.tables.typed.OrdersTable;
 import dev.hookline.worker.WorkerConfig;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -87,7 +87,7 @@ class CompleteDataRuleIT extends RuleFixture {
     Path folder = Files.createDirectory(directory.resolve("tables"));
     Files.writeString(
         folder.resolve("paid.sql"), "-- every: 999d\nSELECT count() AS n FROM migrated_own.orders");
-    Shop orders = Shop.create(views.writer, folder);
+    OrdersTable orders = OrdersTable.create(views.writer, folder);
     TableUpdater updater = new TableUpdater(views.writer, Runnable::run, Runnable::run);
     String unpaid = "-- complete: true\n" + VALID.replace("'c'", "'unpaid'") + " WHERE (%s) = 0";
     table.database.update("DELETE FROM outbox");

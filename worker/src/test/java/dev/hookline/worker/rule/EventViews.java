@@ -2,7 +2,8 @@ package dev.hookline.worker.rule;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.contract.EventIdentity;
-import dev.hookline.provider.EventLoader;
+import dev.hookline.provider.Bodies;
+import dev.hookline.schema.EventLoader;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.simulator.organisation.Webhook;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
@@ -28,7 +29,7 @@ public final class EventViews {
     Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
     for (Webhook webhook : webhooks) {
       EventIdentity identity = new EventIdentity(org, webhook.source(), webhook.deliveryId());
-      rows.add(EventLoader.normalize(identity, webhook.eventType(), webhook.body(), now), block);
+      rows.add(Bodies.normalize(identity, webhook.eventType(), webhook.body(), now), block);
     }
     rows.flush(this::run);
   }

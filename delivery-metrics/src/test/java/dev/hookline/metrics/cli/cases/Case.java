@@ -9,8 +9,8 @@ import com.fasterxml.jackson.databind.ObjectWriter;
 import dev.hookline.config.Secret;
 import dev.hookline.contract.ContentType;
 import dev.hookline.contract.EventIdentity;
+import dev.hookline.provider.Bodies;
 import dev.hookline.provider.Delivery;
-import dev.hookline.provider.EventLoader;
 import dev.hookline.provider.Identification;
 import dev.hookline.provider.Identification.Identified;
 import dev.hookline.provider.NormalizedEvent;
@@ -97,7 +97,7 @@ record Case(String name, String org, JsonNode json) {
     if (!(result instanceof Identified identified)) {
       throw new AssertionError(name + ": " + result);
     }
-    return EventLoader.normalize(
+    return Bodies.normalize(
         new EventIdentity(org, provider.name(), identified.eventId()),
         identified.eventType(),
         body,

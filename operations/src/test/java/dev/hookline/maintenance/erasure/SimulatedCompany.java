@@ -6,8 +6,9 @@ import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Literals;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.contract.EventIdentity;
-import dev.hookline.provider.EventLoader;
+import dev.hookline.provider.Bodies;
 import dev.hookline.provider.NormalizedEvent;
+import dev.hookline.schema.EventLoader;
 import dev.hookline.simulator.acme.OrganisationHistory;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -20,7 +21,7 @@ import java.util.stream.Collectors;
  * Test data: a month of events of a simulated company, which name the employee Barbara in many
  * different ways.
  */
-public final class Company {
+public final class SimulatedCompany {
 
   /** Matches Barbara's names and addresses in any encoding, but not the other user barbara2. */
   static final String HER_STRINGS = "(?i)barbara([^2]|$)|liskov|b@mit";
@@ -45,7 +46,7 @@ public final class Company {
 
   private static final List<NormalizedEvent> EVENTS = events();
 
-  private Company() {}
+  private SimulatedCompany() {}
 
   /** Writes what the job would write. A second call simulates a replay of the events. */
   public static void write(ClickHouseClient writer) {
@@ -100,7 +101,7 @@ public final class Company {
         .forEach(
             hook ->
                 events.add(
-                    EventLoader.normalize(
+                    Bodies.normalize(
                         new EventIdentity("acme", hook.source(), hook.deliveryId()),
                         hook.eventType(),
                         hook.body(),
@@ -116,7 +117,7 @@ public final class Company {
   }
 
   private static NormalizedEvent event(String source, String type, String id, String body) {
-    return EventLoader.normalize(
+    return Bodies.normalize(
         new EventIdentity("acme", source, id),
         type,
         json(body).getBytes(UTF_8),

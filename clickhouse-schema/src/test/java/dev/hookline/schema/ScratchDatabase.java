@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** A test's database on a shared server. */
-public final class TestDatabase implements AutoCloseable {
+public final class ScratchDatabase implements AutoCloseable {
 
   private static final AtomicInteger NUMBER = new AtomicInteger();
 
@@ -21,11 +21,11 @@ public final class TestDatabase implements AutoCloseable {
   private final Client client;
 
   /** Picks a unique name. Does not create the database. */
-  public TestDatabase(ClickHouseServer server) {
+  public ScratchDatabase(ClickHouseServer server) {
     this(server, "t" + ProcessHandle.current().pid() + "_" + NUMBER.incrementAndGet());
   }
 
-  private TestDatabase(ClickHouseServer server, String name) {
+  private ScratchDatabase(ClickHouseServer server, String name) {
     this.settings =
         new MigrationSettings(
             URI.create(server.httpUrl()),
@@ -52,11 +52,11 @@ public final class TestDatabase implements AutoCloseable {
    * Returns the shared {@link MigratedDatabase}, which {@link #close} keeps, if the server is the
    * embedded engine.
    */
-  public static TestDatabase migrated(ClickHouseServer server) {
+  public static ScratchDatabase migrated(ClickHouseServer server) {
     if (server instanceof EmbeddedClickHouse embedded) {
-      return new TestDatabase(server, MigratedDatabase.empty(embedded).name());
+      return new ScratchDatabase(server, MigratedDatabase.empty(embedded).name());
     }
-    TestDatabase database = new TestDatabase(server);
+    ScratchDatabase database = new ScratchDatabase(server);
     new Migrator(database.settings).migrate();
     return database;
   }
@@ -85,7 +85,7 @@ public final class TestDatabase implements AutoCloseable {
 
   /** Returns each row as its columns joined by spaces. */
   public List<String> rows(String sql) {
-    return records(sql).stream().map(TestDatabase::joined).toList();
+    return records(sql).stream().map(ScratchDatabase::joined).toList();
   }
 
   /** Runs a query with this database as the default. */
@@ -94,7 +94,7 @@ public final class TestDatabase implements AutoCloseable {
     Map<String, Object> parameters = new HashMap<>();
     sql.parameters().forEach((name, value) -> parameters.put(name, new Escaped(value)));
     return client.queryAll(sql.text(), parameters, inDatabase).stream()
-        .map(TestDatabase::joined)
+        .map(ScratchDatabase::joined)
         .toList();
   }
 

@@ -1,18 +1,14 @@
-package dev.hookline.provider;
+package dev.hookline.schema;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.hookline.contract.ContentHash;
-import dev.hookline.contract.ContentType;
-import dev.hookline.contract.EventIdentity;
 import dev.hookline.contract.JsonBody;
 import dev.hookline.contract.MalformedBodyException;
-import dev.hookline.contract.WebhookRecord;
 import dev.hookline.model.ModelObject;
 import dev.hookline.model.ObjectType;
 import dev.hookline.model.ObjectTypes;
+import dev.hookline.provider.NormalizedEvent;
 import dev.hookline.provider.json.Text;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,24 +23,6 @@ public final class EventLoader {
 
   private final Map<String, StringBuilder> tables = new LinkedHashMap<>();
   private long length;
-
-  /** Normalizes a JSON body, and fails if it is rejected. */
-  public static NormalizedEvent normalize(
-      EventIdentity identity, String eventType, byte[] body, Instant receivedAt) {
-    return Bodies.event(
-        Bodies.NORMALIZER.normalize(
-            new WebhookRecord(
-                identity,
-                "h1",
-                identity.eventId(),
-                eventType,
-                ContentType.JSON,
-                receivedAt.truncatedTo(ChronoUnit.MILLIS),
-                ContentHash.of(body),
-                body),
-            0,
-            0));
-  }
 
   /** Adds the rows of an event. */
   public EventLoader add(NormalizedEvent event) {

@@ -14,8 +14,9 @@ import dev.hookline.maintenance.erasure.ErasureService;
 import dev.hookline.maintenance.recovery.JobControl;
 import dev.hookline.maintenance.recovery.Recovery;
 import dev.hookline.maintenance.recovery.RecoveryResult;
-import dev.hookline.provider.EventLoader;
+import dev.hookline.provider.Bodies;
 import dev.hookline.provider.json.FieldReader;
+import dev.hookline.schema.EventLoader;
 import dev.hookline.standalone.servers.Password;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -37,7 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A base class for command tests, with an installation whose fake gateway writes each event
  * straight to ClickHouse.
  */
-public abstract class ImportingInstallation extends AuditedLog {
+public abstract class AuditedInstallation extends AuditedLog {
   protected final Map<String, String> environment = new HashMap<>();
 
   @TempDir protected Path home;
@@ -89,7 +90,7 @@ public abstract class ImportingInstallation extends AuditedLog {
       boolean isGit = exchange.getRequestURI().getPath().contains("/git/");
       new EventLoader()
           .add(
-              EventLoader.normalize(
+              Bodies.normalize(
                   isGit
                       ? new EventIdentity("acme", "git", headers.getFirst("X-Request-Id"))
                       : new EventIdentity("acme", "github", headers.getFirst("X-GitHub-Delivery")),

@@ -1,8 +1,7 @@
-package dev.hookline.metrics.cli;
+package dev.hookline.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hookline.cli.CommandRun;
 import dev.hookline.schema.MigratedDatabase;
 import java.io.IOException;
 import java.net.URI;
@@ -11,13 +10,13 @@ import java.nio.file.Path;
 import java.util.Map;
 
 /** Runs commands against an installation in which only ClickHouse is running. */
-record ReportsInstallation(Path home, Path file) {
+public record TestInstallation(Path home, Path file) {
 
-  static ReportsInstallation create(Path home, MigratedDatabase database) throws IOException {
+  public static TestInstallation create(Path home, MigratedDatabase database) throws IOException {
     return create(home, database, URI.create("http://127.0.0.1:1"));
   }
 
-  static ReportsInstallation create(Path home, MigratedDatabase database, URI admin)
+  public static TestInstallation create(Path home, MigratedDatabase database, URI admin)
       throws IOException {
     String yaml =
         """
@@ -33,22 +32,22 @@ record ReportsInstallation(Path home, Path file) {
                 database.name(),
                 database.server().analystPassword(),
                 database.server().writerPassword());
-    return new ReportsInstallation(
+    return new TestInstallation(
         home, Files.writeString(Files.createTempFile(home, "installation", ".yaml"), yaml));
   }
 
-  CommandRun run(String... arguments) {
+  public CommandRun run(String... arguments) {
     return CommandRun.of(home, Map.of("HOOKLINE_INSTALLATION", file.toString()), arguments);
   }
 
   /** Returns the output of a command that must succeed. */
-  String output(String... arguments) {
+  public String output(String... arguments) {
     CommandRun run = run(arguments);
     assertThat(run.exitCode()).as(run.err()).isZero();
     return run.out();
   }
 
-  void assertFails(String message, String... arguments) {
+  public void assertFails(String message, String... arguments) {
     CommandRun run = run(arguments);
     assertThat(run.exitCode()).as(run.toString()).isEqualTo(2);
     assertThat(run.err()).contains(message);

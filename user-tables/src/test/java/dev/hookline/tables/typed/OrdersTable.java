@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.StringJoiner;
 
 /** The source {@code custom-shop}, with its typed table {@code orders}. */
-public record Shop(ClickHouseClient writer, Path folder) {
+public record OrdersTable(ClickHouseClient writer, Path folder) {
   public static final String FILE =
       """
       source: custom-shop
@@ -32,8 +32,8 @@ public record Shop(ClickHouseClient writer, Path folder) {
       """;
 
   /** Creates the table in an empty database. */
-  public static Shop create(ClickHouseClient writer, Path folder) throws IOException {
-    Shop shop = new Shop(writer, folder);
+  public static OrdersTable create(ClickHouseClient writer, Path folder) throws IOException {
+    OrdersTable shop = new OrdersTable(writer, folder);
     shop.drop();
     assertThat(shop.apply(FILE)).startsWith("created");
     return shop;
