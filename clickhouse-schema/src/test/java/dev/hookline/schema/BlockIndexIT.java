@@ -6,7 +6,6 @@ import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.testsupport.junit.ServersExtension;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,16 +20,11 @@ class BlockIndexIT {
   private static final int GRANULE_ROWS = 8192;
   private static final int BLOCKS = 30;
 
-  private static ScratchDatabase database;
+  private static MigratedDatabase database;
 
   @BeforeAll
   static void migrate() {
-    database = ScratchDatabase.migrated(STACK.clickHouse());
-  }
-
-  @AfterAll
-  static void drop() {
-    database.close();
+    database = MigratedDatabase.empty(STACK.clickHouse());
   }
 
   @ParameterizedTest
@@ -44,7 +38,7 @@ class BlockIndexIT {
     // one granule for each block
     database.run(
         """
-        INSERT INTO DB.%s (%s, ingest_block) SETTINGS async_insert = 0, optimize_on_insert = 0
+        INSERT INTO %s (%s, ingest_block) SETTINGS async_insert = 0, optimize_on_insert = 0
         SELECT leftPad(toString(number), 9, '0'), toUUID(concat('018bcfe5-6800-7abc-8def-', leftPad(toString(intDiv(number, %d)), 12, '0')))
         FROM numbers(%d)"""
             .formatted(table, keyColumn, GRANULE_ROWS, GRANULE_ROWS * BLOCKS));
@@ -53,7 +47,7 @@ class BlockIndexIT {
         String.join(
             "\n",
             database.rows(
-                "EXPLAIN indexes = 1 SELECT count() AS c FROM DB."
+                "EXPLAIN indexes = 1 SELECT count() AS c FROM "
                     + table
                     + " WHERE ingest_block = '018bcfe5-6800-7abc-8def-000000000007'"));
 

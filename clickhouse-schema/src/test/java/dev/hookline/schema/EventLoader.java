@@ -1,28 +1,91 @@
 package dev.hookline.schema;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.clients.gateway.OutgoingDelivery;
+import dev.hookline.contract.EventIdentity;
 import dev.hookline.contract.JsonBody;
 import dev.hookline.contract.MalformedBodyException;
 import dev.hookline.model.ModelObject;
 import dev.hookline.model.ObjectType;
 import dev.hookline.model.ObjectTypes;
+import dev.hookline.provider.Bodies;
 import dev.hookline.provider.NormalizedEvent;
 import dev.hookline.provider.json.Text;
+import dev.hookline.simulator.organisation.Webhook;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
- * Loads events and their objects into ClickHouse, as the job would. Tests of many modules use it.
+ * Writes webhooks into ClickHouse as the job would, with the job's normalizer but without its
+ * deduplication and its windows. The rows wait for {@link #flush}, because an insert costs much
+ * more than its rows.
  */
 public final class EventLoader {
 
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  private final Map<String, StringBuilder> tables = new LinkedHashMap<>();
-  private long length;
+  private static final String EVENTS = "normalized_events";
+  private static final int MAX_PENDING_CHARACTERS = 30_000_000;
+
+  private final ClickHouseClient writer;
+  private final Map<String, StringBuilder> pending = new LinkedHashMap<>();
+
+  public EventLoader(ClickHouseClient writer) {
+    this.writer = writer;
+  }
+
+  /** Returns the delivery of a simulated webhook to an organisation. */
+  public static OutgoingDelivery delivery(String org, Webhook webhook) {
+    return new OutgoingDelivery(
+        webhook.source(),
+        org,
+        webhook.eventType(),
+        webhook.deliveryId(),
+        "7",
+        "application/json",
+        webhook.body());
+  }
+
+  /** Adds webhooks, which are received at their own times, as {@linkplain #addLate late} events. */
+  public EventLoader addAll(String org, Stream<Webhook> webhooks) {
+    webhooks.forEachOrdered(
+        hook -> {
+          EventIdentity identity = new EventIdentity(org, hook.source(), hook.deliveryId());
+          addLate(Bodies.normalize(identity, hook.eventType(), hook.body(), hook.at()));
+        });
+    return this;
+  }
+
+  /**
+   * Adds a delivery as a {@linkplain #addLate late} event, with the id that the gateway assigns.
+   */
+  public EventLoader add(OutgoingDelivery delivery, Instant receivedAt) {
+    return add(
+        Bodies.normalize(delivery.identity(), delivery.eventType(), delivery.body(), receivedAt),
+        Map.of("late", 1, "delivery_id", delivery.deliveryId()));
+  }
+
+  /** Adds the {@link #delivery} of a webhook. */
+  public EventLoader add(String org, Webhook webhook, Instant receivedAt) {
+    return add(delivery(org, webhook), receivedAt);
+  }
+
+  /** Adds the event of a JSON body, and fails if the job would reject it. */
+  public EventLoader add(EventIdentity identity, String type, String body, Instant receivedAt) {
+    return add(Bodies.normalize(identity, type, body.getBytes(UTF_8), receivedAt));
+  }
+
+  /** Adds an event as late, so that the hourly view counts it without the job's windows. */
+  public EventLoader addLate(NormalizedEvent event) {
+    return add(event, Map.of("late", 1));
+  }
 
   /** Adds the rows of an event. */
   public EventLoader add(NormalizedEvent event) {
@@ -37,7 +100,10 @@ public final class EventLoader {
   public EventLoader add(NormalizedEvent event, Map<String, ?> overrides) {
     Map<String, Object> row = eventRow(event);
     row.putAll(overrides);
-    append("normalized_events", row);
+    append(EVENTS, row);
+    if (pending.get(EVENTS).length() > MAX_PENDING_CHARACTERS) {
+      flushEvents();
+    }
     return addObjects(event.objects());
   }
 
@@ -50,29 +116,31 @@ public final class EventLoader {
     return this;
   }
 
-  /** Returns the total length in characters of the rows that wait for {@link #flush}. */
-  public long length() {
-    return length;
+  /** Inserts all rows, as one block for each table. */
+  public void flush() {
+    List.copyOf(pending.keySet()).forEach(this::insert);
   }
 
-  /** Runs one INSERT for each table that has rows. The statements name no database. */
-  public void flush(Consumer<String> statement) {
-    tables.forEach(
-        (table, rows) ->
-            statement.accept(
-                "INSERT INTO "
-                    + table
-                    + " SETTINGS async_insert = 0, date_time_input_format = 'best_effort', input_format_skip_unknown_fields = 0 FORMAT JSONEachRow\n"
-                    + rows));
-    tables.clear();
-    length = 0;
+  /** Inserts the events, and holds back their objects. */
+  public void flushEvents() {
+    if (pending.containsKey(EVENTS)) {
+      insert(EVENTS);
+    }
+  }
+
+  private void insert(String table) {
+    writer.execute(
+        Sql.of(
+            "INSERT INTO "
+                + table
+                + " SETTINGS async_insert = 0, date_time_input_format = 'best_effort', input_format_skip_unknown_fields = 0 FORMAT JSONEachRow\n"
+                + pending.remove(table)));
   }
 
   private void append(String table, Map<String, Object> row) {
     row.replaceAll((column, value) -> value instanceof Instant ? value.toString() : value);
     String json = JSON.valueToTree(row).toString();
-    tables.computeIfAbsent(table, name -> new StringBuilder()).append(json).append('\n');
-    length += json.length();
+    pending.computeIfAbsent(table, name -> new StringBuilder()).append(json).append('\n');
   }
 
   private static String payload(NormalizedEvent.Payload payload) {

@@ -36,29 +36,28 @@ class ObjectRecordsIT {
 
   @Test
   void eachTableHasTheColumnsOfItsRecord() {
-    try (ScratchDatabase database = ScratchDatabase.migrated(STACK.clickHouse())) {
-      for (ObjectType type : ObjectTypes.all()) {
-        List<String> expected = new ArrayList<>(List.of("ingest_block UUID"));
-        for (ObjectType.Column column : type.columns()) {
-          String name = TYPES.get(column.type());
-          expected.add(column.name() + " " + (column.nullable() ? "Nullable(" + name + ")" : name));
-        }
-        assertThat(
-                database.rows(
-                    "SELECT name, replaceOne(type, 'LowCardinality(String)', 'String') FROM system.columns WHERE database = 'DB' AND table = '%s'"
-                        .formatted(type.table())))
-            .as(type.table())
-            .containsExactlyInAnyOrderElementsOf(expected);
-        assertThat(
-                database
-                    .rows(
-                        "SELECT engine_full FROM system.tables WHERE database = 'DB' AND name = '%s'"
-                            .formatted(type.table()))
-                    .get(0))
-            .startsWith("ReplacingMergeTree(version) ")
-            .contains("ORDER BY (org, source, ")
-            .contains("non_replicated_deduplication_window = 0");
+    MigratedDatabase database = MigratedDatabase.empty(STACK.clickHouse());
+    for (ObjectType type : ObjectTypes.all()) {
+      List<String> expected = new ArrayList<>(List.of("ingest_block UUID"));
+      for (ObjectType.Column column : type.columns()) {
+        String name = TYPES.get(column.type());
+        expected.add(column.name() + " " + (column.nullable() ? "Nullable(" + name + ")" : name));
       }
+      assertThat(
+              database.rows(
+                  "SELECT name, replaceOne(type, 'LowCardinality(String)', 'String') FROM system.columns WHERE database = currentDatabase() AND table = '%s'"
+                      .formatted(type.table())))
+          .as(type.table())
+          .containsExactlyInAnyOrderElementsOf(expected);
+      assertThat(
+              database
+                  .rows(
+                      "SELECT engine_full FROM system.tables WHERE database = currentDatabase() AND name = '%s'"
+                          .formatted(type.table()))
+                  .get(0))
+          .startsWith("ReplacingMergeTree(version) ")
+          .contains("ORDER BY (org, source, ")
+          .contains("non_replicated_deduplication_window = 0");
     }
   }
 }

@@ -3,11 +3,7 @@ package dev.hookline.schema;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.hookline.clients.clickhouse.ClickHouseClient;
-import dev.hookline.standalone.servers.DataDirectory;
 import dev.hookline.standalone.servers.Password;
-import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
-import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
@@ -23,19 +19,11 @@ class PayloadAccessIT {
   private static final List<String> TABLES = List.of("normalized_events", "rejected_events");
 
   @TempDir static Path home;
-  private static EmbeddedClickHouse server;
+  private static MigratedDatabase database;
 
   @BeforeAll
   static void start() {
-    DataDirectory stack = new DataDirectory(home);
-    server = EmbeddedClickHouse.start(stack, 0, stack.backups().toString(), /* sync= */ true);
-    new Migrator(
-            MigrationSettings.of(
-                URI.create(server.httpUrl()),
-                MigrationSettings.MIGRATION,
-                server.passwordOf(Password.MIGRATION),
-                server.analystPassword()))
-        .migrate();
+    database = MigratedDatabase.withRealGrants(home, /* sync= */ true);
     for (String table : TABLES) {
       run(
           Password.JOB,
@@ -45,17 +33,11 @@ class PayloadAccessIT {
 
   @AfterAll
   static void stop() {
-    server.close();
+    database.server().close();
   }
 
   private static String run(Password user, String sql) {
-    return new ClickHouseClient(
-            URI.create(server.httpUrl()),
-            "hookline_" + user.label(),
-            server.passwordOf(user),
-            MigrationSettings.DEFAULT_DATABASE)
-        .text(sql, "TSV")
-        .strip();
+    return database.as(user).text(sql, "TSV").strip();
   }
 
   private static void assertDenied(String sql) {

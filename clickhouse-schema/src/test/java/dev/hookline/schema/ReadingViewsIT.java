@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.testsupport.junit.ServersExtension;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -16,7 +14,7 @@ class ReadingViewsIT extends SchemaContract {
   @RegisterExtension
   static final ServersExtension STACK = ServersExtension.with(ServerType.CLICKHOUSE);
 
-  private static ScratchDatabase database;
+  private static MigratedDatabase database;
 
   @Override
   protected Schema schema() {
@@ -24,7 +22,7 @@ class ReadingViewsIT extends SchemaContract {
   }
 
   @Override
-  protected ScratchDatabase database() {
+  protected MigratedDatabase database() {
     return database;
   }
 
@@ -43,27 +41,14 @@ class ReadingViewsIT extends SchemaContract {
     return schema().views().stream().anyMatch(view -> view.name().equals(name));
   }
 
-  @BeforeAll
-  static void migrate() {
-    database = ScratchDatabase.migrated(STACK.clickHouse());
-  }
-
-  @AfterAll
-  static void startMerges() {
-    database.run("SYSTEM START MERGES DB.normalized_events");
-    database.close();
-  }
-
   @BeforeEach
   void empty() {
-    database.run("TRUNCATE TABLE DB.normalized_events");
-    database.run("TRUNCATE TABLE DB.employee_metrics_hourly");
-    database.run("TRUNCATE TABLE DB.rejected_events");
+    database = MigratedDatabase.empty(STACK.clickHouse());
   }
 
   private static void window(String person, String hour, String columns, String values, long v) {
     database.run(
-        "INSERT INTO DB.employee_metrics_hourly (org, source, person_id, hour, version, "
+        "INSERT INTO employee_metrics_hourly (org, source, person_id, hour, version, "
             + columns
             + ") VALUES ('acme', 'github', '"
             + person
@@ -79,7 +64,7 @@ class ReadingViewsIT extends SchemaContract {
   private static void event(
       String id, String time, int late, String person, String counts, long v) {
     database.run(
-        "INSERT INTO DB.normalized_events (org, source, event_type, event_id, payload_time,"
+        "INSERT INTO normalized_events (org, source, event_type, event_id, payload_time,"
             + " event_time, late, person_id, person_login, contributions, version) VALUES ('acme',"
             + " 'github', 'pull_request', '"
             + id
@@ -118,15 +103,15 @@ class ReadingViewsIT extends SchemaContract {
     assertThat(
             database.rows(
                 "SELECT person_id, formatDateTime(hour, '%F %T'), pr_opened, reviews, events,"
-                    + " review_latency_avg_ms FROM DB.v_employee_metrics_hourly ORDER BY hour"))
-        .containsExactly("7 2024-05-01 10:00:00 3 1 4 null", "7 2024-05-01 11:00:00 0 1 1 500.0");
+                    + " review_latency_avg_ms FROM v_employee_metrics_hourly ORDER BY hour"))
+        .containsExactly("7 2024-05-01 10:00:00 3 1 4 NULL", "7 2024-05-01 11:00:00 0 1 1 500");
   }
 
   @Test
   void aDuplicateLateEventCountsOnce() {
     event("twice", "2024-05-01 10:30:00", 1, "7", "{'pr_opened': 1}", 5);
     event("twice", "2024-05-01 10:30:00", 1, "7", "{'pr_opened': 1}", 4);
-    assertThat(database.rows("SELECT pr_opened FROM DB.v_employee_metrics_hourly"))
+    assertThat(database.rows("SELECT pr_opened FROM v_employee_metrics_hourly"))
         .containsExactly("1");
   }
 
@@ -134,10 +119,10 @@ class ReadingViewsIT extends SchemaContract {
   void theWindowWithMoreEventsWinsInAnyWriteOrder() {
     window("7", "2024-05-01 10:00:00", "pr_opened", "2", 2);
     window("7", "2024-05-01 10:00:00", "pr_opened", "1", 1);
-    assertThat(database.rows("SELECT pr_opened FROM DB.v_employee_metrics_hourly"))
+    assertThat(database.rows("SELECT pr_opened FROM v_employee_metrics_hourly"))
         .containsExactly("2");
     window("7", "2024-05-01 10:00:00", "pr_opened", "1", (1L << 48) | 1);
-    assertThat(database.rows("SELECT pr_opened FROM DB.internal_employee_windows"))
+    assertThat(database.rows("SELECT pr_opened FROM internal_employee_windows"))
         .as("a rebuild under a higher epoch beats a fuller window")
         .containsExactly("1");
   }
@@ -145,13 +130,13 @@ class ReadingViewsIT extends SchemaContract {
   @Test
   void theFirstDeliveryWinsEvenIfAFilterMatchesOnlyItsDuplicate() {
     // A merge would leave one of the two.
-    database.run("SYSTEM STOP MERGES DB.normalized_events");
+    database.run("SYSTEM STOP MERGES normalized_events");
     event("e", "2024-05-01 10:30:00", 0, "7", "{'pr_opened': 1}", 10);
     event("e", "2024-05-01 10:30:00", 1, "8", "{'pr_opened': 1}", 9);
-    assertThat(database.rows("SELECT person_id FROM DB.v_events")).containsExactly("7");
-    assertThat(database.rows("SELECT person_id FROM DB.v_events WHERE late = 1")).isEmpty();
-    assertThat(database.rows("SELECT person_id FROM DB.v_events WHERE person_id = '8'")).isEmpty();
-    assertThat(database.rows("SELECT person_id FROM DB.normalized_events")).hasSize(2);
+    assertThat(database.rows("SELECT person_id FROM v_events")).containsExactly("7");
+    assertThat(database.rows("SELECT person_id FROM v_events WHERE late = 1")).isEmpty();
+    assertThat(database.rows("SELECT person_id FROM v_events WHERE person_id = '8'")).isEmpty();
+    assertThat(database.rows("SELECT person_id FROM normalized_events")).hasSize(2);
   }
 
   @Test
@@ -160,24 +145,24 @@ class ReadingViewsIT extends SchemaContract {
     window("7", "2024-05-01 11:00:00", "review_latency_ms, review_latency_count", "0, 0", 1);
     assertThat(
             database.rows(
-                "SELECT review_latency_avg_ms FROM DB.v_employee_metrics_hourly ORDER BY hour"))
-        .containsExactly("1500.0", "null");
+                "SELECT review_latency_avg_ms FROM v_employee_metrics_hourly ORDER BY hour"))
+        .containsExactly("1500", "NULL");
     assertThat(
             database.rows(
                 "SELECT sum(review_latency_ms) / nullIf(sum(review_latency_count), 0) FROM"
-                    + " DB.v_employee_metrics_hourly"))
-        .containsExactly("1500.0");
+                    + " v_employee_metrics_hourly"))
+        .containsExactly("1500");
   }
 
   @Test
   void aReplayedRejectCountsOnce() {
     String insert =
-        "INSERT INTO DB.rejected_events (topic, kafka_partition, kafka_offset, reason, detail)"
+        "INSERT INTO rejected_events (topic, kafka_partition, kafka_offset, reason, detail)"
             + " VALUES ('webhook-events', 0, 1, '%s', 'x')";
     database.run(insert.formatted("malformed_body"));
     database.run(insert.formatted("malformed_body"));
     database.run(insert.formatted("window_expired"));
-    assertThat(database.rows("SELECT reason FROM DB.v_rejected_events ORDER BY reason"))
+    assertThat(database.rows("SELECT reason FROM v_rejected_events ORDER BY reason"))
         .containsExactly("malformed_body", "window_expired");
   }
 
@@ -185,11 +170,11 @@ class ReadingViewsIT extends SchemaContract {
   void aPullRequestHasItsNewestStateAndTheNewestNameOfItsRepository() {
     database.run(
         """
-        INSERT INTO DB.repositories (org, source, repo_id, name, version)
+        INSERT INTO repositories (org, source, repo_id, name, version)
         VALUES ('acme', 'github', 7, 'acme/store', 1), ('acme', 'github', 7, 'acme/shop', 2), ('beta', 'github', 7, 'beta/api', 3)""");
     for (String row : List.of("'merged', 2", "'open', 1")) {
       database.run(
-          "INSERT INTO DB.pull_requests (org, source, repo_id, number, state, version) VALUES ('acme', 'github', 7, 12, %s)"
+          "INSERT INTO pull_requests (org, source, repo_id, number, state, version) VALUES ('acme', 'github', 7, 12, %s)"
               .formatted(row));
     }
     assertThat(asAnalyst("SELECT repo_name, number, state FROM v_pull_request_objects"))
@@ -199,7 +184,7 @@ class ReadingViewsIT extends SchemaContract {
   @Test
   void anIssueHasItsNewestStateUnlessItIsDeleted() {
     database.run(
-        "INSERT INTO DB.repositories (org, source, repo_id, name) VALUES ('acme', 'jira', 9, 'SHOP')");
+        "INSERT INTO repositories (org, source, repo_id, name) VALUES ('acme', 'jira', 9, 'SHOP')");
     for (String row :
         List.of(
             "1, 'Done', false, 2",
@@ -207,7 +192,7 @@ class ReadingViewsIT extends SchemaContract {
             "2, 'To Do', true, 2",
             "2, 'To Do', false, 1")) {
       database.run(
-          "INSERT INTO DB.issues (org, source, repo_id, id, status, deleted, version) VALUES ('acme', 'jira', 9, %s)"
+          "INSERT INTO issues (org, source, repo_id, id, status, deleted, version) VALUES ('acme', 'jira', 9, %s)"
               .formatted(row));
     }
     assertThat(asAnalyst("SELECT project, id, status FROM v_issue_objects"))
@@ -233,7 +218,6 @@ class ReadingViewsIT extends SchemaContract {
   }
 
   private static List<String> asAnalyst(String sql) {
-    MigratedDatabase shared = new MigratedDatabase(STACK.clickHouse(), MigratedDatabase.NAME);
-    return shared.analyst().text(sql, "TSV").lines().toList();
+    return database.analyst().text(sql, "TSV").lines().toList();
   }
 }

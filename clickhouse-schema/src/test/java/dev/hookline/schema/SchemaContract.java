@@ -2,6 +2,7 @@ package dev.hookline.schema;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.clients.clickhouse.SqlTemplate;
 import dev.hookline.testsupport.docs.Releases;
 import java.io.IOException;
@@ -21,7 +22,7 @@ public abstract class SchemaContract {
   protected abstract Schema schema();
 
   /** Returns a database that has it. */
-  protected abstract ScratchDatabase database();
+  protected abstract MigratedDatabase database();
 
   /** Returns its tables that have a deduplication window, sorted by name. */
   protected abstract List<String> deduplicatedTables();
@@ -76,7 +77,7 @@ public abstract class SchemaContract {
     assertThat(
             database()
                 .rows(
-                    "SELECT name FROM system.tables WHERE database = 'DB'"
+                    "SELECT name FROM system.tables WHERE database = currentDatabase()"
                         + " AND engine_full LIKE '%non_replicated_deduplication_window = 10000%'"
                         + " ORDER BY name"))
         .filteredOn(schema().tables()::contains)
@@ -86,7 +87,7 @@ public abstract class SchemaContract {
                 .rows(
                     "SELECT DISTINCT extract(engine_full, 'deduplication_window = (\\d+)'),"
                         + " extract(engine_full, 'bytes_to_perform_insert = (\\d+)')"
-                        + " FROM system.tables WHERE database = 'DB'"
+                        + " FROM system.tables WHERE database = currentDatabase()"
                         + " AND engine = 'ReplacingMergeTree' AND NOT startsWith(name, 'schema_migrations')"
                         + " ORDER BY 1"))
         .containsExactly("0 268435456", "10000 268435456");
@@ -98,7 +99,7 @@ public abstract class SchemaContract {
     assertThat(
             database()
                 .rows(
-                    "SELECT table, name FROM system.columns WHERE database = 'DB' AND comment = ''"
+                    "SELECT table, name FROM system.columns WHERE database = currentDatabase() AND comment = ''"
                         + " AND NOT match(table, '^fill_|^internal_(events|employee)')"))
         .isEmpty();
   }
@@ -108,7 +109,7 @@ public abstract class SchemaContract {
     assertThat(
             database()
                 .rows(
-                    "SELECT table, name FROM system.columns WHERE database = 'DB' AND match(table, '^v_')"
+                    "SELECT table, name FROM system.columns WHERE database = currentDatabase() AND match(table, '^v_')"
                         + " AND type LIKE '%Nullable%' AND comment NOT ILIKE '%null%'"))
         .isEmpty();
   }
@@ -132,8 +133,12 @@ public abstract class SchemaContract {
   }
 
   private List<String> describe(String view) {
-    return database().records("DESCRIBE (SELECT * FROM DB." + view + ")").stream()
-        .map(row -> row.getString("name") + "\t" + row.getString("type"))
+    return database()
+        .writer()
+        .query(Sql.of("DESCRIBE (SELECT * FROM " + view + ")"))
+        .get("data")
+        .valueStream()
+        .map(row -> row.get("name").asText() + "\t" + row.get("type").asText())
         .toList();
   }
 }

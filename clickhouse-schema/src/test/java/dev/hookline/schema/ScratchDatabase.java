@@ -1,31 +1,26 @@
 package dev.hookline.schema;
 
-import com.clickhouse.client.api.Client;
-import com.clickhouse.client.api.query.GenericRecord;
-import com.clickhouse.client.api.query.QuerySettings;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.standalone.servers.clickhouse.ClickHouseServer;
-import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import java.net.URI;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** A test's database on a shared server. */
+/**
+ * A database that does not exist yet, for tests of the migrator and tests on a container. All other
+ * tests use {@link MigratedDatabase}.
+ */
 public final class ScratchDatabase implements AutoCloseable {
 
   private static final AtomicInteger NUMBER = new AtomicInteger();
 
   private final MigrationSettings settings;
-  private final Client client;
+  private final ClickHouseClient client;
 
   /** Picks a unique name. Does not create the database. */
   public ScratchDatabase(ClickHouseServer server) {
-    this(server, "t" + ProcessHandle.current().pid() + "_" + NUMBER.incrementAndGet());
-  }
-
-  private ScratchDatabase(ClickHouseServer server, String name) {
+    String name = "t" + ProcessHandle.current().pid() + "_" + NUMBER.incrementAndGet();
     this.settings =
         new MigrationSettings(
             URI.create(server.httpUrl()),
@@ -38,27 +33,7 @@ public final class ScratchDatabase implements AutoCloseable {
             "analyst-password",
             MigrationSettings.DEFAULT_STATEMENT_TIMEOUT,
             "");
-    this.client =
-        new Client.Builder()
-            .addEndpoint(server.httpUrl())
-            .setUsername(settings.user())
-            .setPassword(settings.password())
-            .setDefaultDatabase("default")
-            .setSocketTimeout(60_000)
-            .build();
-  }
-
-  /**
-   * Returns the shared {@link MigratedDatabase}, which {@link #close} keeps, if the server is the
-   * embedded engine.
-   */
-  public static ScratchDatabase migrated(ClickHouseServer server) {
-    if (server instanceof EmbeddedClickHouse embedded) {
-      return new ScratchDatabase(server, MigratedDatabase.empty(embedded).name());
-    }
-    ScratchDatabase database = new ScratchDatabase(server);
-    new Migrator(database.settings).migrate();
-    return database;
+    this.client = client("default");
   }
 
   /** Returns the settings with which a test migrates it. */
@@ -79,43 +54,23 @@ public final class ScratchDatabase implements AutoCloseable {
   }
 
   /** Runs a statement; {@code DB} in it stands for the database. */
-  public void run(String sql) {
-    client.queryAll(named(sql));
+  void run(String sql) {
+    client.execute(Sql.of(named(sql)));
   }
 
   /** Returns each row as its columns joined by spaces. */
-  public List<String> rows(String sql) {
-    return records(sql).stream().map(ScratchDatabase::joined).toList();
+  List<String> rows(String sql) {
+    return MigratedDatabase.rows(client, Sql.of(named(sql)));
   }
 
-  /** Runs a query with this database as the default. */
-  public List<String> rows(Sql sql) {
-    QuerySettings inDatabase = new QuerySettings().setDatabase(settings.database());
-    Map<String, Object> parameters = new HashMap<>();
-    sql.parameters().forEach((name, value) -> parameters.put(name, new Escaped(value)));
-    return client.queryAll(sql.text(), parameters, inDatabase).stream()
-        .map(ScratchDatabase::joined)
-        .toList();
+  /** Returns a client with all privileges, which works once the database exists. */
+  public ClickHouseClient client() {
+    return client(settings.database());
   }
 
-  /** A parameter that is already escaped. The client would escape a String again. */
-  private record Escaped(String text) {
-    @Override
-    public String toString() {
-      return text;
-    }
-  }
-
-  List<GenericRecord> records(String sql) {
-    return client.queryAll(named(sql));
-  }
-
-  private static String joined(GenericRecord row) {
-    return String.join(
-        " ",
-        row.getSchema().getColumns().stream()
-            .map(column -> String.valueOf(row.getString(column.getColumnName())))
-            .toList());
+  private ClickHouseClient client(String database) {
+    return new ClickHouseClient(
+        settings.endpoint(), settings.user(), settings.password(), database);
   }
 
   /** Replaces {@code DB} with the database's name. */
@@ -126,9 +81,6 @@ public final class ScratchDatabase implements AutoCloseable {
 
   @Override
   public void close() {
-    if (!settings.database().equals(MigratedDatabase.NAME)) {
-      run("DROP DATABASE IF EXISTS " + settings.database());
-    }
-    client.close();
+    run("DROP DATABASE IF EXISTS " + settings.database());
   }
 }

@@ -241,13 +241,7 @@ class ViewMigrationIT {
   }
 
   private String sql(String statement) {
-    return client().text(database.named(statement), "CSV").strip();
-  }
-
-  /** This client never retries, so it hides no failed read. */
-  private ClickHouseClient client() {
-    MigrationSettings server = database.settings();
-    return new ClickHouseClient(server.endpoint(), server.user(), server.password(), "default");
+    return database.client().text(database.named(statement), "CSV").strip();
   }
 
   private String definition(String view) {

@@ -1,6 +1,5 @@
 package dev.hookline.factstore;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.audit.AuditCheck;
@@ -9,18 +8,13 @@ import dev.hookline.audit.WaitBudget;
 import dev.hookline.clients.Sleeper;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.contract.EventIdentity;
-import dev.hookline.provider.Bodies;
 import dev.hookline.schema.EventLoader;
-import dev.hookline.schema.MigrationSettings;
-import dev.hookline.schema.Migrator;
+import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.standalone.servers.ServerType;
-import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import dev.hookline.testsupport.junit.ServersExtension;
-import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -34,7 +28,6 @@ class FactComparisonIT {
   @RegisterExtension
   static final ServersExtension STACK = ServersExtension.with(ServerType.CLICKHOUSE);
 
-  private static final String DATABASE = "compared_facts";
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
   private static ClickHouseClient writer;
@@ -43,22 +36,11 @@ class FactComparisonIT {
 
   @BeforeAll
   static void migrate() {
-    EmbeddedClickHouse server = STACK.clickHouse();
-    URI url = URI.create(server.httpUrl());
-    new Migrator(
-            MigrationSettings.of(url, server.user(), server.password(), server.analystPassword())
-                .withDatabase(DATABASE))
-        .migrate();
-    writer = new ClickHouseClient(url, MigrationSettings.WRITER, server.writerPassword(), DATABASE);
-    analyst =
-        new ClickHouseClient(url, MigrationSettings.ANALYST, server.analystPassword(), DATABASE);
+    MigratedDatabase database = MigratedDatabase.empty(STACK.clickHouse());
+    writer = database.writer();
+    analyst = database.analyst();
     deploy();
     deploy();
-  }
-
-  @AfterAll
-  static void drop() {
-    run("DROP DATABASE " + DATABASE);
   }
 
   @BeforeEach
@@ -160,11 +142,10 @@ class FactComparisonIT {
 
   private static void deploy() {
     String id = "deployment-" + ++reports;
-    byte[] body = "{\"id\": \"%s\", \"service\": \"shop\"}".formatted(id).getBytes(UTF_8);
-    EventLoader rows = new EventLoader();
-    rows.add(
-        Bodies.normalize(new EventIdentity("acme", "api", id), "deployment", body, Instant.now()));
-    rows.flush(FactComparisonIT::run);
+    String body = "{\"id\": \"%s\", \"service\": \"shop\"}".formatted(id);
+    new EventLoader(writer)
+        .add(new EventIdentity("acme", "api", id), "deployment", body, Instant.now())
+        .flush();
   }
 
   private static void run(String sql) {

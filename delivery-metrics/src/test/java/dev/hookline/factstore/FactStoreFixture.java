@@ -125,7 +125,7 @@ abstract class FactStoreFixture {
   }
 
   static void insert(ModelObject... objects) {
-    new EventLoader().addObjects(List.of(objects)).flush(FactStoreFixture::run);
+    new EventLoader(writer).addObjects(List.of(objects)).flush();
   }
 
   static void issues(String repoId, long count, boolean deleted) {

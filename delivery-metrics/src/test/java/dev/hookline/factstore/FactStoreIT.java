@@ -123,13 +123,13 @@ class FactStoreIT extends FactStoreFixture {
 
   @Test
   void publishedExamplesGiveFactsThatAreWrittenOnce() {
-    EventLoader rows = new EventLoader();
+    EventLoader rows = new EventLoader(writer);
     for (Bodies.Example example : Bodies.githubExamples()) {
       EventIdentity identity = new EventIdentity("examples", "github", "e" + ++version);
       rows.addObjects(
           Bodies.normalize(identity, example.eventType(), example.bytes(), TIME).objects());
     }
-    rows.flush(FactStoreIT::run);
+    rows.flush();
     assertThat(store.catchUp()).isEmpty();
     String count = "SELECT count() FROM %s FINAL";
     for (String table : List.of("pull_requests", "workflow_runs")) {

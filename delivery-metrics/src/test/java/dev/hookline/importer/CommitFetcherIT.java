@@ -9,6 +9,7 @@ import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.clients.gateway.OutgoingDelivery;
 import dev.hookline.config.Secret;
+import dev.hookline.factstore.FactStore;
 import dev.hookline.importer.gitea.CommitFetcher;
 import dev.hookline.importer.gitea.GiteaApi;
 import dev.hookline.reconciler.api.ApiConfig;
@@ -41,7 +42,7 @@ class CommitFetcherIT extends SmallOrganisation {
     String changes =
         "SELECT count() FROM v_changes WHERE org = '%s' AND id > '%s'".formatted(org, sha(1));
     store();
-    assertThat(tables.lines(changes)).containsExactly("5");
+    assertThat(database.lines(changes)).containsExactly("5");
     api.fault = this::answer;
 
     CommitFetcher fetcher = fetcher();
@@ -54,7 +55,7 @@ class CommitFetcherIT extends SmallOrganisation {
     fetcher().run();
 
     assertThat(accepted).isEmpty();
-    assertThat(tables.lines(changes)).containsExactly("60");
+    assertThat(database.lines(changes)).containsExactly("60");
   }
 
   @Test
@@ -80,7 +81,7 @@ class CommitFetcherIT extends SmallOrganisation {
     assertThat(fetcher.problems()).isEmpty();
     String fetched =
         "SELECT count() FROM commits WHERE org = '%s' AND branch = 'long' AND notEmpty(parents) AND paths = ['cart']";
-    assertThat(tables.lines(fetched.formatted(org))).containsExactly("12");
+    assertThat(database.lines(fetched.formatted(org))).containsExactly("12");
   }
 
   @Test
@@ -96,7 +97,7 @@ class CommitFetcherIT extends SmallOrganisation {
     store();
 
     String fetched = "SELECT sha FROM commits WHERE org = '%s' AND notEmpty(parents)";
-    assertThat(tables.lines(fetched.formatted(org))).containsExactly(sha(3));
+    assertThat(database.lines(fetched.formatted(org))).containsExactly(sha(3));
   }
 
   @Test
@@ -108,8 +109,8 @@ class CommitFetcherIT extends SmallOrganisation {
     List<String> tablesWithHistory = List.of("pushes", "commits");
     for (String table : tablesWithHistory) {
       // A merge would put the new rows into one part with the history.
-      tables.writer.execute(Sql.of("SYSTEM STOP MERGES " + table));
-      tables.writer.execute(Sql.of(history.formatted(table)).bind("org", org));
+      database.writer().execute(Sql.of("SYSTEM STOP MERGES " + table));
+      database.writer().execute(Sql.of(history.formatted(table)).bind("org", org));
     }
     api.fault = this::answer;
     try (ClickHouseProxy proxy = new ClickHouseProxy(STACK.clickHouse().httpUrl())) {
@@ -119,7 +120,7 @@ class CommitFetcherIT extends SmallOrganisation {
       proxy.rowsRead();
       receivePush("main", 1, 9, 8, daysAgo(2));
       receivePush("long", 0, 25, 10, daysAgo(1));
-      tables.flush();
+      database.events().flush();
 
       fetcher.run();
 
@@ -127,8 +128,8 @@ class CommitFetcherIT extends SmallOrganisation {
       assertThat(proxy.rowsRead()).isBetween(1L, 10_000L);
     } finally {
       for (String table : tablesWithHistory) {
-        tables.writer.execute(Sql.of("TRUNCATE TABLE " + table));
-        tables.writer.execute(Sql.of("SYSTEM START MERGES " + table));
+        database.writer().execute(Sql.of("TRUNCATE TABLE " + table));
+        database.writer().execute(Sql.of("SYSTEM START MERGES " + table));
       }
     }
   }
@@ -152,16 +153,18 @@ class CommitFetcherIT extends SmallOrganisation {
             total,
             "commits",
             commits);
-    tables.add(
-        new OutgoingDelivery(
-            "gitea",
-            org,
-            "push",
-            branch + after,
-            "",
-            "application/json",
-            body.toString().getBytes(UTF_8)),
-        at);
+    database
+        .events()
+        .add(
+            new OutgoingDelivery(
+                "gitea",
+                org,
+                "push",
+                branch + after,
+                "",
+                "application/json",
+                body.toString().getBytes(UTF_8)),
+            at);
   }
 
   private boolean answer(Context request) {
@@ -200,7 +203,7 @@ class CommitFetcherIT extends SmallOrganisation {
   }
 
   private CommitFetcher fetcher() {
-    return fetcher(tables.writer);
+    return fetcher(database.writer());
   }
 
   private CommitFetcher fetcher(ClickHouseClient clickHouse) {
@@ -209,9 +212,9 @@ class CommitFetcherIT extends SmallOrganisation {
   }
 
   private void store() {
-    accepted.forEach(delivery -> tables.add(delivery, Instant.now()));
+    accepted.forEach(delivery -> database.events().add(delivery, Instant.now()));
     accepted.clear();
-    tables.flush();
-    tables.updateFacts();
+    database.events().flush();
+    FactStore.updateAll(database.writer());
   }
 }

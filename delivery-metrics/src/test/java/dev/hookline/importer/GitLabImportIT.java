@@ -7,12 +7,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.hookline.facts.shipping.Shipped;
 import dev.hookline.facts.shipping.Way;
+import dev.hookline.factstore.FactStore;
 import dev.hookline.importer.fake.FakeHistoryServer;
 import dev.hookline.importer.fake.GitLabProjects;
 import dev.hookline.importer.fake.GitLabWebhooks;
 import dev.hookline.importer.host.GraphQl;
 import dev.hookline.provider.json.PathTree;
-import dev.hookline.reconciler.EventTables;
+import dev.hookline.reports.testing.CatalogRows;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.simulator.organisation.SimulatedDeployment;
 import dev.hookline.simulator.organisation.SimulatedOrganisation;
@@ -58,18 +59,19 @@ class GitLabImportIT {
   private static final Set<String> SERVED_FIELDS = new TreeSet<>();
 
   @TempDir private static Path directory;
-  private static ImportTables tables;
+  private static MigratedDatabase database;
 
   @BeforeAll
   static void importEverything() throws IOException {
-    tables = new ImportTables(STACK.clickHouse(), MigratedDatabase.NAME);
+    database = MigratedDatabase.empty(STACK.clickHouse());
     for (Way way : Way.values()) {
       Shipped shipped = way.simulate(SEED);
       play(way.name().toLowerCase(Locale.ROOT), shipped.catalog(), shipped.webhooks(), 100);
     }
     play("day", "", workingDay(), 2);
     importTagsAndAFailingDiff();
-    tables.updateFacts();
+    database.events().flush();
+    FactStore.updateAll(database.writer());
   }
 
   /**
@@ -80,7 +82,7 @@ class GitLabImportIT {
   private static void play(String name, String catalog, List<Webhook> history, int pageSize)
       throws IOException {
     for (String org : List.of("-hooked", "-imported", "-repeated", "-mixed", "-resent")) {
-      tables.applyCatalog(name + org, new YAMLMapper().readTree(catalog));
+      CatalogRows.insert(database.writer(), name + org, new YAMLMapper().readTree(catalog));
     }
     List<GitLabWebhooks.Event> events = GitLabWebhooks.of(history);
     Random random = new Random(SEED);
@@ -109,11 +111,11 @@ class GitLabImportIT {
   }
 
   private static void receive(String org, Webhook webhook, int delaySeconds) {
-    tables.add(EventTables.delivery(org, webhook), webhook.at().plusSeconds(delaySeconds));
+    database.events().add(org, webhook, webhook.at().plusSeconds(delaySeconds));
   }
 
   private static long importAll(GitLabProjects gitlab, String org) throws IOException {
-    Importer.Result result = tables.runImport(org, gitlab.plan(true), directory, any -> {});
+    Importer.Result result = TestImport.run(database, org, gitlab.plan(true), directory, any -> {});
     assertThat(result.skipped()).isEmpty();
     return result.sent();
   }
@@ -165,7 +167,7 @@ class GitLabImportIT {
     try (FakeHistoryServer server = new FakeHistoryServer(START)) {
       GitLabProjects gitlab = afterTheWorkingDay(server);
       String[] deployed =
-          tables
+          database
               .lines("SELECT repo_id, sha FROM deployment_statuses WHERE org = 'day-hooked'")
               .get(0)
               .split("\t", -1);
@@ -184,8 +186,10 @@ class GitLabImportIT {
             }
             return gitlab.test(request);
           };
-      tables.applyCatalog("tags", object("deployments", List.of(object("by", "tag"))));
-      assertThat(tables.runImport("tags", gitlab.plan(false), directory, any -> {}).skipped())
+      CatalogRows.insert(
+          database.writer(), "tags", object("deployments", List.of(object("by", "tag"))));
+      assertThat(
+              TestImport.run(database, "tags", gitlab.plan(false), directory, any -> {}).skipped())
           .singleElement()
           .asString()
           .contains("merge request 4", "Timeout");
@@ -202,7 +206,7 @@ class GitLabImportIT {
         "sha, title, first_commit_at, deployed_at, deployment_id, link_method, services, counted, why_not FROM v_changes");
     assertSameRows(name, "* EXCEPT org FROM v_deployments");
     assertThat(
-            tables.lines(
+            database.lines(
                 "SELECT sha, toUnixTimestamp(deployed_at) FROM v_changes WHERE counted AND org = '%s-imported'"
                     .formatted(name)))
         .containsExactlyInAnyOrderElementsOf(
@@ -233,9 +237,9 @@ class GitLabImportIT {
 
   private static void assertSameRows(String name, String select) {
     String query = "SELECT " + select + " WHERE org = '" + name + "-%s'";
-    List<String> hooked = tables.lines(query.formatted("hooked"));
+    List<String> hooked = database.lines(query.formatted("hooked"));
     for (String org : List.of("imported", "repeated", "mixed", "resent")) {
-      assertThat(tables.lines(query.formatted(org)))
+      assertThat(database.lines(query.formatted(org)))
           .as(name + " " + org)
           .isNotEmpty()
           .containsExactlyInAnyOrderElementsOf(hooked);
@@ -245,7 +249,7 @@ class GitLabImportIT {
   @Test
   void anAnnotatedTagShipsAtItsPushAndAFailingDiffCostsOnlyItsOwnSize() {
     assertThat(
-            tables.lines(
+            database.lines(
                 "SELECT number, additions, deletions, changed_files, deployed_at FROM v_pull_requests WHERE org = 'tags' ORDER BY number"))
         .containsExactly("1\t20\t4\t2\t2026-03-02 15:00:00.000", "4" + "\t\\N".repeat(4));
   }
@@ -264,15 +268,15 @@ class GitLabImportIT {
             }
             return gitlab.test(request);
           };
-      assertThat(tables.runImport(org, gitlab.plan(true), directory, any -> {}).skipped())
+      assertThat(TestImport.run(database, org, gitlab.plan(true), directory, any -> {}).skipped())
           .isNotEmpty();
       server.fault = gitlab;
       importAll(gitlab, org);
     }
 
     String events = "SELECT event_id, payload FROM normalized_events WHERE org = '%s'";
-    assertThat(tables.lines(events.formatted(org)))
-        .containsExactlyInAnyOrderElementsOf(tables.lines(events.formatted("day-imported")));
+    assertThat(database.lines(events.formatted(org)))
+        .containsExactlyInAnyOrderElementsOf(database.lines(events.formatted("day-imported")));
   }
 
   @Test
@@ -289,7 +293,7 @@ class GitLabImportIT {
   @Test
   void aPipelineAtAManualJobFailsWithAJobThatMayNotFail() throws IOException {
     String repository = "SELECT repo_id FROM workflow_runs WHERE org = 'day-hooked'";
-    long project = Long.parseLong(tables.lines(repository).get(0));
+    long project = Long.parseLong(database.lines(repository).get(0));
     try (FakeHistoryServer server = new FakeHistoryServer(START)) {
       GitLabProjects gitlab = afterTheWorkingDay(server);
       for (int id : List.of(1, 2)) {
@@ -310,11 +314,11 @@ class GitLabImportIT {
             "pipelines/" + id + "/jobs",
             object("id", id, "name", "test", "status", "failed", "allow_failure", id == 2));
       }
-      tables.runImport("manual", gitlab.plan(false), directory, any -> {});
+      TestImport.run(database, "manual", gitlab.plan(false), directory, any -> {});
     }
 
     assertThat(
-            tables.lines(
+            database.lines(
                 "SELECT conclusion FROM workflow_runs FINAL WHERE org = 'manual' AND run_id < 3 ORDER BY run_id"))
         .containsExactly("failure", "action_required");
   }

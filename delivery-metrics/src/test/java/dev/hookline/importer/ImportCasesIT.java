@@ -7,16 +7,18 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.hookline.clients.HooklineException;
+import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.config.Settings;
 import dev.hookline.facts.shipping.Shipped;
 import dev.hookline.facts.shipping.Way;
+import dev.hookline.factstore.FactStore;
 import dev.hookline.importer.fake.FakeHistoryServer;
 import dev.hookline.importer.fake.RecordedApi;
 import dev.hookline.importer.github.GitHubImport;
 import dev.hookline.importer.jira.JiraImport;
-import dev.hookline.reconciler.EventTables;
 import dev.hookline.reconciler.api.ApiConfig;
 import dev.hookline.reconciler.api.GitHubApi;
+import dev.hookline.reports.testing.CatalogRows;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.simulator.organisation.Webhook;
 import dev.hookline.standalone.servers.ServerType;
@@ -34,7 +36,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -55,23 +56,19 @@ class ImportCasesIT {
   private static final Map<String, List<String>> SKIPPED = new HashMap<>();
 
   @TempDir private static Path directory;
-  private static ImportTables tables;
+  private static MigratedDatabase database;
 
   @BeforeAll
   static void importEverything() throws IOException {
-    tables = new ImportTables(STACK.clickHouse(), MigratedDatabase.NAME);
+    database = MigratedDatabase.empty(STACK.clickHouse());
     for (String name : cases()) {
       importCase(name);
     }
     for (Way way : Way.values()) {
       importHistory(way);
     }
-    tables.updateFacts();
-  }
-
-  @AfterAll
-  static void drop() {
-    tables.close();
+    database.events().flush();
+    FactStore.updateAll(database.writer());
   }
 
   static List<String> cases() throws IOException {
@@ -99,7 +96,7 @@ class ImportCasesIT {
           .allMatch(line -> line.contains(text(given, "/skipped") + ": "));
     }
     String query = text(given, "/query").replace("{org}", name);
-    assertThat(tables.rows(query))
+    assertThat(database.writer().query(Sql.of(query)).get("data"))
         .as("%s: %s", name, text(given, "/why"))
         .containsExactlyElementsOf(given.get("rows"));
   }
@@ -114,16 +111,17 @@ class ImportCasesIT {
    */
   private static void importCase(String name) throws IOException {
     JsonNode given = read(name);
-    tables.applyCatalog(name, given.path("catalog"));
+    CatalogRows.insert(database.writer(), name, given.path("catalog"));
     try (FakeHistoryServer api = new FakeHistoryServer(NOW.minus(WEEK))) {
       api.pageSize = 2;
       if (given.has("earlier")) {
         api.fault = new RecordedApi(api, given.get("earlier"));
-        tables.runImport(name, plan(api, given), directory, any -> {});
+        TestImport.run(database, name, plan(api, given), directory, any -> {});
       }
       api.sleep(WEEK);
       api.fault = new RecordedApi(api, given.get("world"));
-      SKIPPED.put(name, tables.runImport(name, plan(api, given), directory, any -> {}).skipped());
+      SKIPPED.put(
+          name, TestImport.run(database, name, plan(api, given), directory, any -> {}).skipped());
     } catch (HooklineException e) {
       SKIPPED.put(name, List.of("the import ended: " + e.getMessage()));
     }
@@ -151,14 +149,15 @@ class ImportCasesIT {
     Shipped shipped = way.simulate(Long.getLong("import.seed", 1));
     String name = way.name().toLowerCase(Locale.ROOT);
     for (String org : List.of("-hooked", "-imported", "-repeated")) {
-      tables.applyCatalog(name + org, new YAMLMapper().readTree(shipped.catalog()));
+      CatalogRows.insert(
+          database.writer(), name + org, new YAMLMapper().readTree(shipped.catalog()));
     }
     try (FakeHistoryServer api = new FakeHistoryServer(shipped.webhooks().get(0).at())) {
       int left = shipped.webhooks().size();
       for (Webhook webhook : shipped.webhooks()) {
         api.sleep(Duration.between(api.now(), webhook.at()));
         api.apply(webhook);
-        tables.add(EventTables.delivery(name + "-hooked", webhook), webhook.at());
+        database.events().add(name + "-hooked", webhook, webhook.at());
         if (--left % (1 + shipped.webhooks().size() / 4) == 0) {
           api.sleep(Duration.ofMinutes(left == 0 ? 5 : 0));
           importAll(api, name + "-repeated");
@@ -177,7 +176,7 @@ class ImportCasesIT {
             "sha, title, first_commit_at, deployed_at, deployment_id, link_method, services, counted, why_not FROM v_changes",
             "* EXCEPT (org, url) FROM v_deployments")) {
       Function<String, List<String>> rows =
-          org -> tables.lines("SELECT %s WHERE org = '%s'".formatted(select, name + org));
+          org -> database.lines("SELECT %s WHERE org = '%s'".formatted(select, name + org));
       List<String> hooked = rows.apply("-hooked");
       assertThat(rows.apply("-imported"))
           .as("imported")
@@ -193,6 +192,6 @@ class ImportCasesIT {
     ImportPlan plan =
         GitHubImport.plan(
             api.client(System.out::println), List.of(), Instant.EPOCH, /* jobs= */ false);
-    assertThat(tables.runImport(org, plan, directory, any -> {}).skipped()).isEmpty();
+    assertThat(TestImport.run(database, org, plan, directory, any -> {}).skipped()).isEmpty();
   }
 }

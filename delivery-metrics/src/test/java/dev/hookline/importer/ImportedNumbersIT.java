@@ -4,13 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.clients.JsonObjects;
+import dev.hookline.factstore.FactStore;
 import dev.hookline.importer.fake.FakeHistoryServer;
 import dev.hookline.importer.github.GitHubImport;
 import dev.hookline.importer.jira.JiraImport;
 import dev.hookline.panels.Cell;
 import dev.hookline.panels.Panel;
 import dev.hookline.panels.PeopleVisibility;
-import dev.hookline.reconciler.EventTables;
 import dev.hookline.reconciler.fake.ApiDescriptions;
 import dev.hookline.reconciler.fake.FakeApiServer;
 import dev.hookline.reports.panel.PanelFilter;
@@ -40,7 +40,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * Tests that one history gives the same metrics in three organisations, which get it by webhooks,
  * by an import, and by webhooks with gaps that an import fills.
- * delivery-metrics/docs/metrics-performance.md has the command for a large history.
  */
 class ImportedNumbersIT {
   @RegisterExtension
@@ -54,7 +53,7 @@ class ImportedNumbersIT {
 
   @TempDir private static Path directory;
   private static FakeHistoryServer api;
-  private static ImportTables tables;
+  private static MigratedDatabase database;
 
   @BeforeAll
   static void importTheHistory() throws IOException {
@@ -62,11 +61,7 @@ class ImportedNumbersIT {
     api.pageSize = Math.min(100, REPOSITORIES);
     api.graphQl.maxPageSize = 20;
     api.requestsPerHour = Math.min(5_000, WEBHOOKS / 10);
-    String home = System.getProperty("import.stack");
-    tables =
-        home == null
-            ? new ImportTables(STACK.clickHouse(), MigratedDatabase.NAME)
-            : new ImportTables(new RunningStack(Path.of(home)));
+    database = MigratedDatabase.empty(STACK.clickHouse());
     Random random = new Random(1);
     new OrganisationHistory(1, END)
         .span(SPAN)
@@ -77,35 +72,23 @@ class ImportedNumbersIT {
         .forEach(
             webhook -> {
               api.apply(webhook);
-              if (home != null && webhook.eventType().equals("membership")) {
-                return;
-              }
-              tables.add(EventTables.delivery("hooked", webhook), webhook.at());
+              database.events().add("hooked", webhook, webhook.at());
               // Never drop a "synchronize" event, because the API has none with which an import
               // could fill the gap.
               boolean synchronize = new String(webhook.body(), UTF_8).contains("\"synchronize\"");
               if (webhook.at().isAfter(END.minus(SPAN.dividedBy(2)))
                   && (random.nextInt(5) > 0 || synchronize)) {
-                tables.add(EventTables.delivery("mixed", webhook), webhook.at());
+                database.events().add("mixed", webhook, webhook.at());
               }
             });
-    if (home != null) {
-      // Import the teams, because a membership from a webhook starts when it is received, and the
-      // gateway cannot backdate that.
-      ImportPlan all =
-          GitHubImport.plan(api.client(line -> {}), List.of(), Instant.EPOCH, /* jobs= */ false);
-      ImportPlan teams =
-          new ImportPlan(
-              all.keys(), all.now(), all.redeliveryWindow(), all.steps().subList(0, 1), all.ping());
-      tables.runImport("hooked", teams, directory, delivery -> {});
-    }
     for (String org : ORGS) {
       assertThat(importAll(org)).isPositive();
     }
-    tables.updateFacts();
+    database.events().flush();
+    FactStore.updateAll(database.writer());
     System.out.println(
         "repositories, pull requests: "
-            + tables.lines(
+            + database.lines(
                 "SELECT uniqExact(repo_id), count() FROM v_pull_requests WHERE org = 'imported'"));
   }
 
@@ -119,7 +102,7 @@ class ImportedNumbersIT {
       api.sleep(Duration.ofHours(1));
       api.requests.set(0);
       Files.deleteIfExists(directory.resolve(org + ".complete"));
-      Importer.Result result = tables.runImport(org, plan, directory, delivery -> {});
+      Importer.Result result = TestImport.run(database, org, plan, directory, delivery -> {});
       System.out.printf(
           "%s from %s in %s requests: %s%n", org, plan.keys().source(), api.requests, result);
       assertThat(result.skipped()).isEmpty();
@@ -131,7 +114,6 @@ class ImportedNumbersIT {
   @AfterAll
   static void close() {
     api.close();
-    tables.close();
   }
 
   @ParameterizedTest
@@ -149,9 +131,9 @@ class ImportedNumbersIT {
         "v_employee_metrics_hourly"
       })
   void factsAndHourlyActivityEqualThoseFromWebhooks(String view) {
-    assertThat(tables.lines("SELECT DISTINCT org FROM " + view)).hasSize(3);
+    assertThat(database.lines("SELECT DISTINCT org FROM " + view)).hasSize(3);
     assertThat(
-            tables.lines(
+            database.lines(
                 // An import does not know the requested reviewers.
                 // The simulated webhooks have no workflow_id, for which the fake API invents one.
                 "SELECT arraySort(groupArray(org)) AS orgs,"
@@ -163,11 +145,11 @@ class ImportedNumbersIT {
 
   @Test
   void panelsEqualThoseFromWebhooks() {
-    PanelReader reader = new PanelReader(tables.analyst, PeopleVisibility.VISIBLE);
+    PanelReader reader = new PanelReader(database.analyst(), PeopleVisibility.VISIBLE);
     // A frequency is measured from the first event, which is later for an import because it has
     // fewer kinds of events.
     String start =
-        tables.lines("SELECT toUnixTimestamp(max(hour)) FROM internal_first_events").get(0);
+        database.lines("SELECT toUnixTimestamp(max(hour)) FROM internal_first_events").get(0);
     Instant from = Instant.ofEpochSecond(Long.parseLong(start));
     assertThat(from).isBefore(END.minus(SPAN.dividedBy(2)));
     assertThat(Panels.all().values())

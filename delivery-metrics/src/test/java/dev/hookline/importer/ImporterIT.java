@@ -9,9 +9,9 @@ import dev.hookline.clients.gateway.OutgoingDelivery;
 import dev.hookline.config.Secret;
 import dev.hookline.importer.github.GitHubImport;
 import dev.hookline.importer.jira.JiraImport;
-import dev.hookline.reconciler.EventTables;
 import dev.hookline.reconciler.GatewaySender;
 import dev.hookline.reconciler.fake.ApiDescriptions;
+import dev.hookline.schema.EventLoader;
 import dev.hookline.simulator.organisation.JiraIssue;
 import dev.hookline.simulator.organisation.SimulatedIssue;
 import dev.hookline.simulator.organisation.SimulatedPullRequest;
@@ -52,7 +52,8 @@ class ImporterIT extends SmallOrganisation {
     for (int death = 0; death < 5; death++) {
       assertThatThrownBy(
               () ->
-                  tables.runImport(
+                  TestImport.run(
+                      database,
                       org,
                       plan(),
                       directory,
@@ -78,7 +79,8 @@ class ImporterIT extends SmallOrganisation {
     Set<String> ofPaused = new HashSet<>();
     Set<String> all = new HashSet<>();
 
-    tables.runImport(
+    TestImport.run(
+        database,
         org,
         plan(),
         directory,
@@ -87,8 +89,8 @@ class ImporterIT extends SmallOrganisation {
             all.addAll(ofPaused);
             assertThatCode(
                     () ->
-                        tables.runImport(
-                            org, plan(), directory, other -> all.add(other.deliveryId())))
+                        TestImport.run(
+                            database, org, plan(), directory, other -> all.add(other.deliveryId())))
                 .doesNotThrowAnyException();
           }
         });
@@ -101,7 +103,7 @@ class ImporterIT extends SmallOrganisation {
   void aRepeatedImportReadsEverythingAgainAfterEventsWereLost() throws IOException {
     shop.issue(ada, daysAgo(9), "Bug");
     run(plan());
-    tables.lines(
+    database.run(
         "ALTER TABLE normalized_events DELETE WHERE org = '%s' SETTINGS mutations_sync = 2"
             .formatted(org));
 
@@ -113,7 +115,7 @@ class ImporterIT extends SmallOrganisation {
     pullRequest(9);
     shop.issue(ada, daysAgo(9), "Bug");
     dieAtAnIssue();
-    tables.lines(
+    database.run(
         "ALTER TABLE normalized_events DELETE WHERE org = '%s' SETTINGS mutations_sync = 2"
             .formatted(org));
 
@@ -130,7 +132,7 @@ class ImporterIT extends SmallOrganisation {
     api.sleep(Duration.ofHours(1));
     dieAtAnIssue();
 
-    new Importer(org, tables.writer, any -> {}, directory.resolve(org), any -> {}, any -> {})
+    new Importer(org, database.writer(), any -> {}, directory.resolve(org), any -> {}, any -> {})
         .forgetLastImport();
 
     assertThat(run(plan()).present()).as("the pull request and the issue").isEqualTo(2);
@@ -160,7 +162,7 @@ class ImporterIT extends SmallOrganisation {
     shop.issue(ada, daysAgo(9), "Bug").close(ada, daysAgo(8));
     List<String> lines = new ArrayList<>();
 
-    new Importer(org, tables.writer, any -> {}, directory.resolve(org), any -> {}, lines::add)
+    new Importer(org, database.writer(), any -> {}, directory.resolve(org), any -> {}, lines::add)
         .run(plan());
 
     assertThat(lines)
@@ -176,7 +178,8 @@ class ImporterIT extends SmallOrganisation {
             throw new IllegalStateException("killed");
           }
         };
-    assertThatThrownBy(() -> tables.runImport(org, plan(), directory, killer)).hasMessage("killed");
+    assertThatThrownBy(() -> TestImport.run(database, org, plan(), directory, killer))
+        .hasMessage("killed");
   }
 
   @Test
@@ -302,7 +305,7 @@ class ImporterIT extends SmallOrganisation {
     Importer.Result first = run(plan());
     assertThat(kinds()).containsExactly("issues:opened", "issues:labeled");
 
-    tables.lines(
+    database.run(
         "ALTER TABLE normalized_events UPDATE payload = NULL WHERE org = '%s' SETTINGS mutations_sync = 2"
             .formatted(org));
 
@@ -312,21 +315,21 @@ class ImporterIT extends SmallOrganisation {
   @Test
   void aRejectThatCanStillBeReplayedIsNotImported() throws IOException {
     shop.issue(ada, daysAgo(9), "Bug");
-    tables.lines(
+    database.run(
         "INSERT INTO rejected_events (org, source, event_type, reason, payload) SELECT '%s', 'github', 'issues', 'invalid_header', '%s'"
             .formatted(org, new String(webhooks.get(0).body(), UTF_8)));
 
     assertThat(run(plan())).extracting("sent", "present").containsExactly(0L, 1L);
-    tables.lines(
+    database.run(
         "INSERT INTO reject_decisions (reason, decision) SELECT 'invalid_header', 'dropped'");
-    assertThat(tables.lines("SELECT state FROM v_rejected_events")).containsOnly("dropped");
+    assertThat(database.lines("SELECT state FROM v_rejected_events")).containsOnly("dropped");
     assertThat(runFully().sent()).isZero();
   }
 
   @Test
   void anEventIsRetriedUnchangedAfterA503ButNotAfterA401() throws IOException {
     shop.issue(ada, daysAgo(9), "Bug");
-    OutgoingDelivery delivery = EventTables.delivery(org, webhooks.get(0));
+    OutgoingDelivery delivery = EventLoader.delivery(org, webhooks.get(0));
     try (Receiver gateway = new Receiver()) {
       GatewaySender sender =
           new GatewaySender(URI.create(gateway.url()), new Secret("s"), api, line -> {});

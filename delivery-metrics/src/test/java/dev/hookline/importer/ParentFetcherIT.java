@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hookline.clients.gateway.OutgoingDelivery;
+import dev.hookline.factstore.FactStore;
 import dev.hookline.importer.github.ParentFetcher;
 import dev.hookline.reconciler.fake.ApiDescriptions;
 import dev.hookline.simulator.organisation.SimulatedCommit;
@@ -31,7 +32,7 @@ class ParentFetcherIT extends SmallOrganisation {
     String changes =
         "SELECT * EXCEPT (link_method, is_certainly_live) FROM v_changes WHERE org = '%s' ORDER BY id"
             .formatted(org);
-    List<String> changesBefore = tables.lines(changes);
+    List<String> changesBefore = database.lines(changes);
     assertThat(linkMethods()).containsExactly("time");
     api.pageSize = 2;
 
@@ -46,9 +47,9 @@ class ParentFetcherIT extends SmallOrganisation {
     updateFacts();
 
     assertThat(linkMethods()).containsExactly("commit");
-    assertThat(tables.lines(changes)).isEqualTo(changesBefore);
+    assertThat(database.lines(changes)).isEqualTo(changesBefore);
     String certainlyLive = "SELECT DISTINCT is_certainly_live FROM v_changes WHERE org = '%s'";
-    assertThat(tables.lines(certainlyLive.formatted(org))).containsExactly("true");
+    assertThat(database.lines(certainlyLive.formatted(org))).containsExactly("true");
     assertThat(ApiDescriptions.restViolations(api.exchanges)).isEmpty();
   }
 
@@ -179,24 +180,24 @@ class ParentFetcherIT extends SmallOrganisation {
   }
 
   private ParentFetcher fetcher(Consumer<OutgoingDelivery> gateway) {
-    return new ParentFetcher(api.client(line -> {}), org, tables.writer, gateway);
+    return new ParentFetcher(api.client(line -> {}), org, database.writer(), gateway);
   }
 
   private void storeAccepted() {
-    accepted.forEach(delivery -> tables.add(delivery, Instant.now()));
+    accepted.forEach(delivery -> database.events().add(delivery, Instant.now()));
     accepted.clear();
-    tables.flush();
+    database.events().flush();
   }
 
   private void updateFacts() {
     webhooks.forEach(webhook -> receive(webhook, webhook.at()));
     webhooks.clear();
     storeAccepted();
-    tables.updateFacts();
+    FactStore.updateAll(database.writer());
   }
 
   private List<String> linkMethods() {
-    return tables.lines(
+    return database.lines(
         "SELECT link_method FROM v_pull_requests WHERE org = '%s' ORDER BY repo_name, number"
             .formatted(org));
   }

@@ -55,12 +55,12 @@ class ReconcileAfterImportIT extends SmallOrganisation {
   private ReconcileResult reconcileAfter(long minutes) {
     api.hooks.org = org;
     api.sleep(Duration.ofMinutes(minutes));
-    tables.flush();
-    return new GitHubReconciler(api.client(line -> {}), org, tables.writer, api).run(List.of());
+    database.events().flush();
+    return new GitHubReconciler(api.client(line -> {}), org, database.writer(), api).run(List.of());
   }
 
   private HookCompleteness completeness() {
-    return HookCompleteness.read(tables.writer).stream()
+    return HookCompleteness.read(database.writer()).stream()
         .filter(hook -> hook.org().equals(org))
         .findFirst()
         .orElseThrow();

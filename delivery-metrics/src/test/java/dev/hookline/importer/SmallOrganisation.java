@@ -3,7 +3,6 @@ package dev.hookline.importer;
 import dev.hookline.importer.fake.FakeHistoryServer;
 import dev.hookline.importer.github.GitHubImport;
 import dev.hookline.provider.EventKey;
-import dev.hookline.reconciler.EventTables;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.simulator.organisation.SimulatedOrganisation;
 import dev.hookline.simulator.organisation.SimulatedRepository;
@@ -19,7 +18,6 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -33,7 +31,7 @@ public abstract class SmallOrganisation {
   @RegisterExtension
   protected static final ServersExtension STACK = ServersExtension.with(ServerType.CLICKHOUSE);
 
-  protected static ImportTables tables;
+  protected static MigratedDatabase database;
 
   /** The fake API server, whose clock is seven minutes ahead. */
   protected final FakeHistoryServer api =
@@ -57,12 +55,7 @@ public abstract class SmallOrganisation {
 
   @BeforeAll
   static void migrate() {
-    tables = new ImportTables(STACK.clickHouse(), MigratedDatabase.NAME);
-  }
-
-  @AfterAll
-  static void drop() {
-    tables.close();
+    database = MigratedDatabase.empty(STACK.clickHouse());
   }
 
   @AfterEach
@@ -79,7 +72,8 @@ public abstract class SmallOrganisation {
   }
 
   protected Importer.Result run(ImportPlan plan) throws IOException {
-    return tables.runImport(
+    return TestImport.run(
+        database,
         org,
         plan,
         directory,
@@ -87,6 +81,6 @@ public abstract class SmallOrganisation {
   }
 
   protected void receive(Webhook webhook, Instant at) {
-    tables.add(EventTables.delivery(org, webhook), at.minusSeconds(420));
+    database.events().add(org, webhook, at.minusSeconds(420));
   }
 }

@@ -43,10 +43,10 @@ class ExtremeInputsIT extends PipelineFixture {
             delivery("other", "pull_request", "next", mergedBody(now))));
 
     awaitEvents(2);
-    assertThat(tables.lines("SELECT length(ref), commit_count FROM pushes FINAL"))
+    assertThat(database.lines("SELECT length(ref), commit_count FROM pushes FINAL"))
         .containsExactly(Limits.MAX_ID_LENGTH + "\t8000");
     assertThat(number("SELECT count() FROM commits FINAL")).isEqualTo(Limits.MAX_COMMITS);
-    assertThat(tables.lines("SELECT org FROM pull_requests FINAL")).containsExactly("other");
+    assertThat(database.lines("SELECT org FROM pull_requests FINAL")).containsExactly("other");
   }
 
   @Test

@@ -5,6 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import dev.hookline.config.Settings;
 import dev.hookline.contract.Topics;
+import dev.hookline.schema.MigratedDatabase;
+import dev.hookline.schema.MigrationSettings;
 import dev.hookline.standalone.servers.Password;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.testsupport.junit.ServersExtension;
@@ -50,7 +52,7 @@ abstract class PipelineFixture {
   MiniCluster cluster;
   TestTopic topic;
   TestTopic deadLetters;
-  ClickHouseTables tables;
+  MigratedDatabase database;
   JobConfig config;
   RunningJob job;
 
@@ -60,7 +62,7 @@ abstract class PipelineFixture {
     String bootstrapServers = STACK.kafka().bootstrapServers();
     topic = TestTopic.create(bootstrapServers, Topics.WEBHOOK_EVENTS, PARTITIONS);
     deadLetters = TestTopic.create(bootstrapServers, Topics.WEBHOOK_EVENTS_DLQ, 1);
-    tables = ClickHouseTables.migrateAndTruncate(STACK.clickHouse());
+    database = MigratedDatabase.empty(STACK.clickHouse(), MigrationSettings.DEFAULT_DATABASE);
     config =
         Settings.of(
             JobConfig.class,
@@ -100,7 +102,7 @@ abstract class PipelineFixture {
   }
 
   int number(String sql) {
-    return Integer.parseInt(tables.value(sql));
+    return Integer.parseInt(database.value(sql));
   }
 
   static String mergedBody(Instant time) {

@@ -26,7 +26,7 @@ class PrefixedPipelineIT extends PipelineFixture {
       startFrom(null);
 
       awaitNumber("SELECT count() FROM v_rejected_events", 1);
-      assertThat(tables.value("SELECT topic FROM v_rejected_events"))
+      assertThat(database.value("SELECT topic FROM v_rejected_events"))
           .as("the name by which the audit finds rejects")
           .isEqualTo("webhook-events");
       await("the group's offsets")

@@ -8,6 +8,7 @@ import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.contract.Headers;
 import dev.hookline.contract.WireRecord;
 import dev.hookline.jobs.source.KafkaRecord;
+import dev.hookline.tables.UserTableMigrator;
 import dev.hookline.tables.derived.DerivedTableRefresher;
 import dev.hookline.tables.typed.EventPosition;
 import dev.hookline.tables.typed.TypedTableFiller;
@@ -43,13 +44,14 @@ class WebhookPipelineIT extends PipelineFixture {
     awaitEvents(5);
     awaitWindowed(3);
     assertThat(
-            tables.lines(
+            database.lines(
                 "SELECT events, pr_merged, version FROM internal_employee_windows WHERE person_id = '9'"
                     + " ORDER BY hour"))
         .containsExactly("2\t2\t2", "1\t1\t1");
-    assertThat(tables.value("SELECT sum(pr_merged) FROM v_employee_metrics_hourly")).isEqualTo("4");
+    assertThat(database.value("SELECT sum(pr_merged) FROM v_employee_metrics_hourly"))
+        .isEqualTo("4");
     assertThat(
-            tables.lines(
+            database.lines(
                 "SELECT event_id, late, person_id, payload_time = event_time, received_at"
                     + " = fromUnixTimestamp64Milli("
                     + now.toEpochMilli()
@@ -62,12 +64,12 @@ class WebhookPipelineIT extends PipelineFixture {
             "c\t0\t9\t1\t1\t1\t1",
             "late\t1\t9\t1\t1\t1\t1",
             "nobody\t0\t\t1\t1\t1\t1");
-    assertThat(tables.value("SELECT count() FROM normalized_events")).isEqualTo("5");
+    assertThat(database.value("SELECT count() FROM normalized_events")).isEqualTo("5");
     // No wait: objects are inserted before their events.
-    assertThat(tables.lines("SELECT repo_id, number, state FROM pull_requests FINAL"))
+    assertThat(database.lines("SELECT repo_id, number, state FROM pull_requests FINAL"))
         .containsExactly("5\t1\tmerged");
-    assertThat(tables.value("SELECT name FROM repositories FINAL")).isEqualTo("octo/repo");
-    assertThat(tables.value("SELECT count() FROM rejected_events")).isEqualTo("0");
+    assertThat(database.value("SELECT name FROM repositories FINAL")).isEqualTo("octo/repo");
+    assertThat(database.value("SELECT count() FROM rejected_events")).isEqualTo("0");
   }
 
   @Test
@@ -83,7 +85,7 @@ class WebhookPipelineIT extends PipelineFixture {
         .untilAsserted(
             () ->
                 assertThat(
-                        tables.lines(
+                        database.lines(
                             "SELECT reason, event_id, payload, payload_size FROM v_rejected_events_with_payloads"
                                 + " ORDER BY reason"))
                     .containsExactly(
@@ -97,7 +99,7 @@ class WebhookPipelineIT extends PipelineFixture {
       String reason = letter.headers().get(Headers.REJECT_REASON);
       String origin = letter.headers().get(Headers.REJECT_ORIGIN);
       assertThat(
-              tables.value(
+              database.value(
                   "SELECT concat(topic, '/', toString(kafka_partition), '/',"
                       + " toString(kafka_offset)) FROM v_rejected_events WHERE reason = '"
                       + reason
@@ -123,8 +125,8 @@ class WebhookPipelineIT extends PipelineFixture {
     Files.writeString(
         folder.resolve("merges.yaml"),
         "source: github\ncolumns: {action: {path: action, type: String}}");
-    tables.own().apply(folder, "");
-    ClickHouseClient writer = tables.writer();
+    ClickHouseClient writer = database.writer();
+    new UserTableMigrator(writer, line -> {}).apply(folder, "");
     TypedTableFiller filler =
         new TypedTableFiller(writer, TypedTables.list(writer).get(0), EventPosition.read(writer));
     append(merged("a", threeHoursAgo), merged("b", threeHoursAgo));
@@ -134,7 +136,7 @@ class WebhookPipelineIT extends PipelineFixture {
     startFrom(older);
     awaitEvents(3);
     awaitWindowed(3);
-    assertThat(tables.value("SELECT count() FROM normalized_events")).isEqualTo("3");
+    assertThat(database.value("SELECT count() FROM normalized_events")).isEqualTo("3");
     awaitCountedByHour(3);
     List<String> before = hourlyRows();
     filler.fill(EventPosition.read(writer), Duration.ofMinutes(5));
@@ -146,14 +148,13 @@ class WebhookPipelineIT extends PipelineFixture {
     assertThat(hourlyRows()).containsAll(before);
     job.stop(); // so that every block is inserted
     assertThat(number("SELECT sum(events) FROM v_events_by_hour")).isEqualTo(4);
-    assertThat(tables.value("SELECT count() FROM v_events WHERE event_id = 'c'")).isEqualTo("1");
+    assertThat(database.value("SELECT count() FROM v_events WHERE event_id = 'c'")).isEqualTo("1");
     new DerivedTableRefresher(writer, line -> {}).refreshOrEmpty(Duration.ofMinutes(2));
-    assertThat(tables.lines("SELECT * FROM hookline_own.counts ORDER BY event_id"))
+    assertThat(database.lines("SELECT * FROM hookline_own.counts ORDER BY event_id"))
         .containsExactly("a\t1", "b\t1", "c\t1", "d\t1");
     filler.fill(EventPosition.read(writer), Duration.ofMinutes(5));
-    assertThat(tables.lines("SELECT event_id FROM hookline_own.merges WHERE action = 'closed'"))
+    assertThat(database.lines("SELECT event_id FROM hookline_own.merges WHERE action = 'closed'"))
         .containsExactlyInAnyOrder("a", "b", "c", "d");
-    tables.lines("DROP TABLE hookline.typed_merges, hookline_own.merges SYNC");
   }
 
   @Test
@@ -169,9 +170,10 @@ class WebhookPipelineIT extends PipelineFixture {
     append(merged("after", threeHoursAgo));
     awaitEvents(4);
     awaitWindowed(2);
-    assertThat(tables.value("SELECT sum(pr_merged) FROM v_employee_metrics_hourly")).isEqualTo("2");
+    assertThat(database.value("SELECT sum(pr_merged) FROM v_employee_metrics_hourly"))
+        .isEqualTo("2");
     assertThat(
-            tables.lines(
+            database.lines(
                 "SELECT event_id, hourly_off, concat(person_id, person_login), length(import_keys)"
                     + " FROM normalized_events ORDER BY event_id"))
         .containsExactly(
@@ -200,11 +202,11 @@ class WebhookPipelineIT extends PipelineFixture {
     startFrom(savepoint);
     awaitSameFailureTwice("topic webhook-events was recreated");
     assertThat(job.status().isGloballyTerminalState()).isFalse();
-    assertThat(tables.value("SELECT count() FROM normalized_events")).isEqualTo("1");
+    assertThat(database.value("SELECT count() FROM normalized_events")).isEqualTo("1");
     job.cancel();
     startFrom(null); // without state, reads the new topic from the beginning
     awaitEvents(2);
-    assertThat(tables.value("SELECT uniqExactIf(topic_id, topic_id <> '') FROM v_events"))
+    assertThat(database.value("SELECT uniqExactIf(topic_id, topic_id <> '') FROM v_events"))
         .isEqualTo("2");
   }
 
@@ -220,10 +222,10 @@ class WebhookPipelineIT extends PipelineFixture {
     awaitEvents(4);
     awaitWindowed(4);
     job.stop();
-    assertThat(tables.lines("SELECT events, pr_merged FROM internal_employee_windows"))
+    assertThat(database.lines("SELECT events, pr_merged FROM internal_employee_windows"))
         .containsExactly("4\t4");
-    assertThat(tables.value("SELECT sum(events) FROM v_events_by_hour")).isEqualTo("4");
-    assertThat(tables.lines("SELECT event_id, reason FROM v_rejected_events"))
+    assertThat(database.value("SELECT sum(events) FROM v_events_by_hour")).isEqualTo("4");
+    assertThat(database.lines("SELECT event_id, reason FROM v_rejected_events"))
         .containsExactly("c\tidentity_conflict");
   }
 
@@ -243,14 +245,15 @@ class WebhookPipelineIT extends PipelineFixture {
     append(merged("a", now));
     awaitEvents(1);
     String savepoint = job.stop();
-    int partition = Integer.parseInt(tables.value("SELECT kafka_partition FROM normalized_events"));
+    int partition =
+        Integer.parseInt(database.value("SELECT kafka_partition FROM normalized_events"));
     topic.append(partition, 4);
     topic.deleteBefore(partition, 4);
     startFrom(savepoint);
     awaitSameFailureTwice(
         "the next offset of webhook-events/" + partition + " is 1, but the log begins at 4");
     assertThat(job.status().isGloballyTerminalState()).isFalse();
-    assertThat(tables.value("SELECT count() FROM rejected_events")).isEqualTo("0");
+    assertThat(database.value("SELECT count() FROM rejected_events")).isEqualTo("0");
   }
 
   private void append(TestEvent... events) {
@@ -264,7 +267,7 @@ class WebhookPipelineIT extends PipelineFixture {
         .atMost(TIMEOUT)
         .untilAsserted(
             () ->
-                assertThat(tables.value("SELECT sum(events) FROM internal_employee_windows"))
+                assertThat(database.value("SELECT sum(events) FROM internal_employee_windows"))
                     .isEqualTo(String.valueOf(count)));
   }
 
@@ -274,12 +277,12 @@ class WebhookPipelineIT extends PipelineFixture {
         .atMost(TIMEOUT)
         .untilAsserted(
             () ->
-                assertThat(tables.value("SELECT sum(events) FROM v_events_by_hour"))
+                assertThat(database.value("SELECT sum(events) FROM v_events_by_hour"))
                     .isEqualTo(String.valueOf(count)));
   }
 
   private List<String> hourlyRows() {
-    return tables.lines(
+    return database.lines(
         "SELECT person_id, hour, pr_merged, events, version FROM internal_employee_windows ORDER BY ALL");
   }
 

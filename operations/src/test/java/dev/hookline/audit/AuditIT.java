@@ -9,7 +9,6 @@ import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.kafka.OffsetRanges;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import dev.hookline.tables.TableComparison;
-import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -241,10 +240,7 @@ class AuditIT extends AuditedLog {
             AuditLog.add(
                     Optional.of(
                         new ClickHouseClient(
-                            URI.create(STACK.clickHouse().httpUrl()),
-                            EmbeddedClickHouse.WRITER,
-                            "wrong",
-                            DATABASE)),
+                            database.url(), EmbeddedClickHouse.WRITER, "wrong", database.name())),
                     report)
                 .orElseThrow())
         .startsWith("this result is not stored in the table audits: ClickHouse at ")

@@ -3,7 +3,6 @@ package dev.hookline.audit;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.awaitility.Awaitility.await;
 
-import com.clickhouse.client.api.Client;
 import dev.hookline.clients.Connections;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
@@ -18,12 +17,10 @@ import dev.hookline.contract.RecordCodec;
 import dev.hookline.contract.Topics;
 import dev.hookline.contract.WebhookRecord;
 import dev.hookline.contract.WireRecord;
-import dev.hookline.schema.EventLoader;
-import dev.hookline.schema.MigrationSettings;
-import dev.hookline.schema.Migrator;
+import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.schema.objects.StoredEventReader;
+import dev.hookline.standalone.servers.Password;
 import dev.hookline.standalone.servers.ServerType;
-import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import dev.hookline.testsupport.junit.ServersExtension;
 import java.net.URI;
 import java.time.Duration;
@@ -35,7 +32,6 @@ import java.util.Optional;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -43,6 +39,7 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -65,7 +62,6 @@ public abstract class AuditedLog {
    */
   static final int MAX_AUDITS = 3;
 
-  protected static final String DATABASE = "audited";
   static final String FIRST_BLOCK = "018f0000-0000-7000-8000-000000000001";
   static final String OTHER_BLOCK = "018f0000-0000-7000-8000-000000000002";
   static final String OTHER_CONTENT =
@@ -73,26 +69,15 @@ public abstract class AuditedLog {
   static final int BIG = 5 * 1024 * 1024;
 
   static FakeFlink flink;
-  static Client clickHouse;
+  protected static MigratedDatabase database;
   static Admin admin;
   static Instant afterB;
 
   @BeforeAll
   static void fillTheLog() throws Exception {
-    EmbeddedClickHouse server = STACK.clickHouse();
-    URI url = URI.create(server.httpUrl());
-    MigrationSettings settings =
-        MigrationSettings.of(url, server.user(), server.password(), server.analystPassword());
-    new Migrator(settings.withDatabase(DATABASE)).migrate();
-    clickHouse =
-        new Client.Builder()
-            .addEndpoint(server.httpUrl())
-            .setUsername(EmbeddedClickHouse.WRITER)
-            .setPassword(server.writerPassword())
-            .setDefaultDatabase(DATABASE)
-            .setSocketTimeout(TIMEOUT.toMillis())
-            .build();
+    database = MigratedDatabase.empty(STACK.clickHouse());
     admin = Admin.create(Map.of("bootstrap.servers", STACK.kafka().bootstrapServers()));
+    deleteTopic(); // in case another class has left one
     NewTopic topic =
         new NewTopic(Topics.WEBHOOK_EVENTS, 2, (short) 1)
             .configs(Map.of("max.message.bytes", Integer.toString(Topics.MAX_RECORD_BYTES)));
@@ -105,10 +90,19 @@ public abstract class AuditedLog {
   @AfterAll
   static void tearDown() throws Exception {
     flink.close();
-    await(admin.deleteTopics(List.of(Topics.WEBHOOK_EVENTS)).all());
+    deleteTopic();
     admin.close(Duration.ofSeconds(10));
-    run("DROP DATABASE " + DATABASE);
-    clickHouse.close();
+  }
+
+  private static void deleteTopic() throws Exception {
+    if (hasTopic()) {
+      await(admin.deleteTopics(List.of(Topics.WEBHOOK_EVENTS)).all());
+      Awaitility.await().atMost(TIMEOUT).until(() -> !hasTopic());
+    }
+  }
+
+  private static boolean hasTopic() throws Exception {
+    return admin.listTopics().names().get().contains(Topics.WEBHOOK_EVENTS);
   }
 
   static void produce() throws Exception {
@@ -173,8 +167,7 @@ public abstract class AuditedLog {
    */
   @BeforeEach
   protected void writeCorrectRows() throws Exception {
-    tables("engine = 'ReplacingMergeTree' AND total_rows > 0 AND name NOT LIKE 'schema%'")
-        .forEach(table -> run("TRUNCATE TABLE " + table));
+    database.clear();
     run(
         "INSERT INTO normalized_events (org, source, event_type, event_id, payload_time, event_time,"
             + " received_at, late, content_hash, kafka_partition, kafka_offset, person_id,"
@@ -192,10 +185,9 @@ public abstract class AuditedLog {
         "INSERT INTO rejected_events (topic, kafka_partition, kafka_offset, reason, org, source,"
             + " event_id) VALUES ('webhook-events', 1, 0, 'unreadable_payload', 'acme', 'github',"
             + " 'odd'), ('webhook-events', 1, 1, 'missing_header', '', '', '')");
-    EventLoader objects = new EventLoader();
-    new StoredEventReader(connections(STACK.clickHouse().httpUrl()).clickHouse())
-        .read(event -> event.objects().ifPresent(objects::addObjects));
-    objects.flush(sql -> writer().text(sql, "TSV"));
+    new StoredEventReader(database.analyst())
+        .read(event -> event.objects().ifPresent(database.events()::addObjects));
+    database.events().flush();
     commit(5, 2);
   }
 
@@ -253,20 +245,14 @@ public abstract class AuditedLog {
   }
 
   protected static ClickHouseClient writer() {
-    EmbeddedClickHouse server = STACK.clickHouse();
-    return new ClickHouseClient(
-        URI.create(server.httpUrl()), EmbeddedClickHouse.WRITER, server.writerPassword(), DATABASE);
+    return database.writer();
   }
 
   protected static Connections connections(String clickHouseUrl) {
     return new Connections(
         new KafkaConfig(STACK.kafka().bootstrapServers(), KafkaAccess.NONE),
         new FlinkClient(flink.address()),
-        new ClickHouseClient(
-            URI.create(clickHouseUrl),
-            MigrationSettings.ANALYST,
-            STACK.clickHouse().analystPassword(),
-            DATABASE));
+        database.as(Password.ANALYST, URI.create(clickHouseUrl)));
   }
 
   protected static void commit(long first, long second) throws Exception {
@@ -277,16 +263,11 @@ public abstract class AuditedLog {
     await(admin.alterConsumerGroupOffsets(WebhookLog.JOB_GROUP, offsets).all());
   }
 
-  static Stream<String> tables(String where) {
-    String sql = "SELECT name FROM system.tables WHERE database = currentDatabase() AND " + where;
-    return clickHouse.queryAll(sql).stream().map(row -> row.getString("name"));
-  }
-
   static void await(Future<?> future) throws Exception {
     future.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
   }
 
   protected static void run(String sql) {
-    clickHouse.queryAll(sql);
+    database.run(sql);
   }
 }

@@ -6,6 +6,7 @@ import dev.hookline.clients.Connections;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.kafka.OffsetRanges.Range;
 import dev.hookline.config.Urls;
+import dev.hookline.standalone.servers.Password;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import dev.hookline.status.Completeness;
 import dev.hookline.status.Figure;
@@ -162,8 +163,6 @@ class ContinuousAuditIT extends AuditedLog {
       assertThat(audit(Optional.of(afterB), TIMEOUT).tables())
           .extracting("rows", "missing", "wrong")
           .containsExactly(2L, 0L, 1L);
-    } finally {
-      run("DROP TABLE typed_actions, audited_own.actions SYNC");
     }
   }
 
@@ -403,9 +402,7 @@ class ContinuousAuditIT extends AuditedLog {
     run("TRUNCATE TABLE audits");
     EmbeddedClickHouse server = STACK.clickHouse();
     try (ClickHouseProxy proxy = new ClickHouseProxy(server.httpUrl())) {
-      ClickHouseClient counted =
-          new ClickHouseClient(
-              proxy.address(), EmbeddedClickHouse.WRITER, server.writerPassword(), DATABASE);
+      ClickHouseClient counted = database.as(Password.WRITER, proxy.address());
       try (ContinuousAudit audit = open(counted, NEVER_DUE, 100)) {
         AuditReport report = audit.poll().orElseThrow();
         assertThat(report.passed()).isTrue();

@@ -2,10 +2,10 @@ package dev.hookline.audit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.clients.kafka.OffsetRanges;
-import dev.hookline.schema.ScratchDatabase;
-import dev.hookline.standalone.servers.clickhouse.ClickHouseServer;
+import dev.hookline.schema.MigratedDatabase;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -24,35 +23,29 @@ abstract class EventsByHourContract {
 
   private static final String BY_HOUR =
       "SELECT event_type, formatDateTime(hour, '%H:%i'), events, payload_size_avg FROM"
-          + " DB.v_events_by_hour ORDER BY event_type, hour";
+          + " v_events_by_hour ORDER BY event_type, hour";
   private static final UUID FIRST = new UUID(1, 1);
   private static final UUID SECOND = new UUID(1, 2);
   private static final List<String> ROWS =
       List.of(row("push", "a", "10:20:00", 10), row("push", "b", "10:59:59.999", 20));
 
-  private ScratchDatabase database;
+  private ClickHouseClient writer;
 
-  /** The server that the class runs on. */
-  protected abstract ClickHouseServer clickHouse();
+  /** Returns a client with all privileges for a migrated database without rows. */
+  protected abstract ClickHouseClient emptyDatabase();
 
   @BeforeEach
   void stopMerges() {
-    database = ScratchDatabase.migrated(clickHouse());
-    database.run("SYSTEM STOP MERGES DB.normalized_events");
-  }
-
-  @AfterEach
-  void startMerges() {
-    database.run("SYSTEM START MERGES DB.normalized_events");
-    database.close();
+    writer = emptyDatabase();
+    run("SYSTEM STOP MERGES normalized_events");
   }
 
   @Test
   void eventsAreCountedByTheHourInWhichTheyHappened() {
     insert(FIRST, ROWS);
     insert(SECOND, List.of(row("push", "c", "11:00:00", 30), row("star", "d", "10:00:00", 7)));
-    assertThat(database.rows(BY_HOUR))
-        .containsExactly("push 10:00 2 15.0", "push 11:00 1 30.0", "star 10:00 1 7.0");
+    assertThat(rows(BY_HOUR))
+        .containsExactly("push 10:00 2 15", "push 11:00 1 30", "star 10:00 1 7");
     assertThat(differing()).isEqualTo("3 0 0");
   }
 
@@ -60,23 +53,22 @@ abstract class EventsByHourContract {
   void aBlockResentWithItsTokenIsCountedOnce() {
     insert(FIRST, ROWS);
     insert(FIRST, ROWS);
-    assertThat(database.rows("SELECT count() FROM DB.normalized_events")).containsExactly("2");
-    assertThat(database.rows("SELECT count() FROM DB.events_by_hour")).containsExactly("1");
-    assertThat(database.rows(BY_HOUR)).containsExactly("push 10:00 2 15.0");
+    assertThat(rows("SELECT count() FROM normalized_events")).containsExactly("2");
+    assertThat(rows("SELECT count() FROM events_by_hour")).containsExactly("1");
+    assertThat(rows(BY_HOUR)).containsExactly("push 10:00 2 15");
   }
 
   @Test
   void aBlockResentAfterItsTokenExpiredIsCountedOnce() {
     for (String table : List.of("normalized_events", "events_by_hour")) {
-      database.run(
-          "ALTER TABLE DB." + table + " MODIFY SETTING non_replicated_deduplication_window = 0");
+      run("ALTER TABLE " + table + " MODIFY SETTING non_replicated_deduplication_window = 0");
     }
     insert(FIRST, ROWS);
     insert(FIRST, ROWS);
-    assertThat(database.rows("SELECT count() FROM DB.normalized_events"))
+    assertThat(rows("SELECT count() FROM normalized_events"))
         .as("physical rows")
         .containsExactly("4");
-    assertThat(database.rows(BY_HOUR)).containsExactly("push 10:00 2 15.0");
+    assertThat(rows(BY_HOUR)).containsExactly("push 10:00 2 15");
     assertThat(differing()).isEqualTo("1 0 0");
   }
 
@@ -84,32 +76,31 @@ abstract class EventsByHourContract {
   void rowsReplayedIntoAnotherBlockAreOvercountedAndTheAuditReportsIt() {
     insert(FIRST, ROWS);
     insert(SECOND, ROWS);
-    assertThat(database.rows(BY_HOUR)).containsExactly("push 10:00 4 15.0");
+    assertThat(rows(BY_HOUR)).containsExactly("push 10:00 4 15");
     assertThat(differing()).isEqualTo("1 0 1");
     assertThat(summary().get(3))
         .contains(
             "2024-05-01T10:00Z acme github push: the rows say 2 events of 15 bytes on average, the"
                 + " view says 4 of 15");
-    assertThat(database.rows(queries().physicalDuplicates(5)))
-        .containsExactly("0 1 2 2", "0 1 2 2");
+    assertThat(rows(queries().physicalDuplicates(5))).containsExactly("0 1 2 2", "0 1 2 2");
 
     refill();
-    assertThat(database.rows(BY_HOUR)).as("filled again").containsExactly("push 10:00 2 15.0");
+    assertThat(rows(BY_HOUR)).as("filled again").containsExactly("push 10:00 2 15");
   }
 
   @Test
   void anUndercountedCellDiffers() {
     insert(FIRST, ROWS);
-    database.run("TRUNCATE TABLE DB.events_by_hour");
+    run("TRUNCATE TABLE events_by_hour");
     assertThat(differing()).isEqualTo("1 0 1");
   }
 
   @Test
   void aWrongAverageWithTheCorrectCountDiffers() {
     insert(FIRST, ROWS);
-    database.run(
-        "INSERT INTO DB.events_by_hour SELECT org, source, event_type, hour, ingest_block, events,"
-            + " arrayReduce('avgState', [toUInt64(1)]) FROM DB.events_by_hour");
+    run(
+        "INSERT INTO events_by_hour SELECT org, source, event_type, hour, ingest_block, events,"
+            + " arrayReduce('avgState', [toUInt64(1)]) FROM events_by_hour");
     assertThat(differing()).isEqualTo("1 0 1");
   }
 
@@ -117,10 +108,10 @@ abstract class EventsByHourContract {
   void aCellWithAnEventBeyondTheAuditedOffsetsIsNotCompared() {
     insert(FIRST, ROWS);
     insert(SECOND, List.of(row("star", "d", "10:00:00", 7)));
-    database.run("TRUNCATE TABLE DB.events_by_hour");
+    run("TRUNCATE TABLE events_by_hour");
     OffsetRanges before = new OffsetRanges(Map.of(0, new OffsetRanges.Range(0, 1)));
     Sql sql = new AuditQueries(before).viewSummary();
-    assertThat(database.rows(sql).get(0)).startsWith("0 2 0");
+    assertThat(rows(sql).get(0)).startsWith("0 2 0");
   }
 
   @Test
@@ -132,7 +123,7 @@ abstract class EventsByHourContract {
     for (int count : List.of(0, 1, 3_000, 20_000)) {
       List<Instant> hours =
           Stream.iterate(hour, previous -> previous.plusSeconds(3_600)).limit(count).toList();
-      assertThat(database.rows(partial.near(hours).viewSummary()).get(0))
+      assertThat(rows(partial.near(hours).viewSummary()).get(0))
           .startsWith(count == 0 ? "0 0 0" : "1 0 0");
     }
   }
@@ -143,19 +134,18 @@ abstract class EventsByHourContract {
     List<String> ids =
         new ArrayList<>(Collections.nCopies(AuditQueries.MAX_EVENT_IDS, "'".repeat(255)));
     ids.set(ids.size() - 1, "a");
-    assertThat(queries().rowsWithIds(ids).stream().flatMap(sql -> database.rows(sql).stream()))
-        .hasSize(1);
+    assertThat(queries().rowsWithIds(ids).stream().flatMap(sql -> rows(sql).stream())).hasSize(1);
   }
 
   @Test
   void theAverageSizeIgnoresEmptyPayloads() {
     insert(FIRST, List.of(row("ping", "a", "10:00:00", 0)));
-    assertThat(database.rows(BY_HOUR)).containsExactly("ping 10:00 1 null");
+    assertThat(rows(BY_HOUR)).containsExactly("ping 10:00 1 NULL");
     insert(SECOND, List.of(row("ping", "b", "10:00:00", 40), row("ping", "c", "10:00:00", 0)));
-    assertThat(database.rows(BY_HOUR)).containsExactly("ping 10:00 3 40.0");
+    assertThat(rows(BY_HOUR)).containsExactly("ping 10:00 3 40");
     assertThat(
-            database.rows(
-                "SELECT count(), payload_size_avg FROM DB.v_events_by_hour WHERE event_type ="
+            rows(
+                "SELECT count(), payload_size_avg FROM v_events_by_hour WHERE event_type ="
                     + " 'none' GROUP BY payload_size_avg"))
         .isEmpty();
     assertThat(differing()).isEqualTo("1 0 0");
@@ -163,18 +153,18 @@ abstract class EventsByHourContract {
 
   /** Fills the table again, as a recovery does. */
   private void refill() {
-    database.run("TRUNCATE TABLE DB.events_by_hour");
-    database.run(
-        "INSERT INTO DB.events_by_hour SELECT org, source, event_type,"
+    run("TRUNCATE TABLE events_by_hour");
+    run(
+        "INSERT INTO events_by_hour SELECT org, source, event_type,"
             + " toStartOfHour(event_time, 'UTC') AS hour, ingest_block, count(),"
-            + " avgStateIf(payload_size, payload_size > 0) FROM DB.v_events"
+            + " avgStateIf(payload_size, payload_size > 0) FROM v_events"
             + " GROUP BY org, source, event_type, hour, ingest_block SETTINGS insert_deduplicate = 0");
   }
 
   /** Inserts like the sink: one block, whose deduplication token is also in each row. */
   private void insert(UUID block, List<String> rows) {
-    database.run(
-        "INSERT INTO DB.normalized_events (org, source, event_type, event_id, payload_time,"
+    run(
+        "INSERT INTO normalized_events (org, source, event_type, event_id, payload_time,"
             + " event_time, payload_size, kafka_partition, kafka_offset, version, ingest_block)"
             + " SETTINGS async_insert = 0, optimize_on_insert = 0, insert_deduplication_token = '"
             + block
@@ -198,6 +188,18 @@ abstract class EventsByHourContract {
 
   /** The columns of the audit's summary. */
   private List<String> summary() {
-    return List.of(database.rows(queries().viewSummary()).get(0).split(" ", 4));
+    return List.of(rows(queries().viewSummary()).get(0).split(" ", 4));
+  }
+
+  private void run(String sql) {
+    writer.execute(Sql.of(sql));
+  }
+
+  private List<String> rows(String sql) {
+    return rows(Sql.of(sql));
+  }
+
+  private List<String> rows(Sql sql) {
+    return MigratedDatabase.rows(writer, sql);
   }
 }

@@ -1,7 +1,8 @@
 package dev.hookline.audit;
 
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.standalone.servers.ServerType;
-import dev.hookline.standalone.servers.clickhouse.ClickHouseServer;
 import dev.hookline.testsupport.junit.ServersExtension;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -11,7 +12,7 @@ class EventsByHourIT extends EventsByHourContract {
   static final ServersExtension STACK = ServersExtension.with(ServerType.CLICKHOUSE);
 
   @Override
-  protected ClickHouseServer clickHouse() {
-    return STACK.clickHouse();
+  protected ClickHouseClient emptyDatabase() {
+    return MigratedDatabase.empty(STACK.clickHouse()).writer();
   }
 }

@@ -9,18 +9,13 @@ import dev.hookline.contract.EventIdentity;
 import dev.hookline.provider.Bodies;
 import dev.hookline.provider.NormalizedEvent;
 import dev.hookline.schema.EventLoader;
-import dev.hookline.schema.MigrationSettings;
-import dev.hookline.schema.Migrator;
+import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.standalone.servers.ServerType;
-import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import dev.hookline.testsupport.junit.ServersExtension;
-import java.net.URI;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -31,39 +26,16 @@ class ObjectComparisonIT {
   @RegisterExtension
   static final ServersExtension STACK = ServersExtension.with(ServerType.CLICKHOUSE);
 
-  private static final String DATABASE = "with_objects";
   private static final Instant NOON = Instant.parse("2024-05-01T12:00:00Z");
 
   private static ClickHouseClient writer;
   private static ClickHouseClient analyst;
 
-  @BeforeAll
-  static void create() {
-    EmbeddedClickHouse server = STACK.clickHouse();
-    URI url = URI.create(server.httpUrl());
-    new Migrator(
-            MigrationSettings.of(
-                    url,
-                    EmbeddedClickHouse.WRITER,
-                    server.writerPassword(),
-                    server.analystPassword())
-                .withDatabase(DATABASE))
-        .migrate();
-    writer =
-        new ClickHouseClient(url, EmbeddedClickHouse.WRITER, server.writerPassword(), DATABASE);
-    analyst =
-        new ClickHouseClient(url, EmbeddedClickHouse.ANALYST, server.analystPassword(), DATABASE);
-  }
-
-  @AfterAll
-  static void drop() {
-    run("DROP DATABASE " + DATABASE);
-  }
-
   @BeforeEach
   void empty() {
-    List.of("normalized_events", "pull_requests", "pull_request_changes", "repositories")
-        .forEach(table -> run("TRUNCATE TABLE " + table));
+    MigratedDatabase database = MigratedDatabase.empty(STACK.clickHouse());
+    writer = database.writer();
+    analyst = database.analyst();
   }
 
   @Test
@@ -158,15 +130,15 @@ class ObjectComparisonIT {
   }
 
   private static void store(NormalizedEvent... events) {
-    EventLoader rows = new EventLoader();
+    EventLoader rows = new EventLoader(writer);
     for (NormalizedEvent event : events) {
       rows.add(event, Map.of("kafka_offset", Long.parseLong(event.identity().eventId())));
     }
-    rows.flush(ObjectComparisonIT::run);
+    rows.flush();
   }
 
   private static void storeObjects(NormalizedEvent event) {
-    new EventLoader().addObjects(event.objects()).flush(ObjectComparisonIT::run);
+    new EventLoader(writer).addObjects(event.objects()).flush();
   }
 
   private static void run(String sql) {

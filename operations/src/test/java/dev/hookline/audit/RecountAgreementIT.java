@@ -10,25 +10,16 @@ import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.kafka.OffsetRanges;
 import dev.hookline.provider.Bodies;
 import dev.hookline.provider.Bodies.Example;
-import dev.hookline.provider.NormalizedEvent;
+import dev.hookline.schema.EventLoader;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.standalone.servers.ServerType;
-import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import dev.hookline.testsupport.docs.Checkout;
 import dev.hookline.testsupport.junit.ServersExtension;
 import java.io.IOException;
-import java.net.URI;
-import java.net.URLEncoder;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -42,7 +33,6 @@ class RecountAgreementIT {
   @RegisterExtension
   static final ServersExtension STACK = ServersExtension.with(ServerType.CLICKHOUSE);
 
-  private static final String DATABASE = "agreement";
   private static final ObjectMapper JSON = new ObjectMapper();
 
   /** JSON values to put in place of a time. */
@@ -146,18 +136,9 @@ class RecountAgreementIT {
           "issues/opened",
           "issues/closed");
 
-  private static final int BATCH_SIZE = 250;
-
-  private static HttpClient http;
-
-  private final List<String> rows = new ArrayList<>();
+  private final ClickHouseClient writer = MigratedDatabase.empty(STACK.clickHouse()).writer();
+  private final EventLoader events = new EventLoader(writer);
   private int added;
-
-  @BeforeAll
-  static void migrate() {
-    http = HttpClient.newBuilder().connectTimeout(Duration.ofSeconds(5)).build();
-    MigratedDatabase.empty(STACK.clickHouse(), DATABASE);
-  }
 
   @Test
   void theAuditCountsEveryBodyAsTheJobDoes() throws Exception {
@@ -173,16 +154,9 @@ class RecountAgreementIT {
       add("jira", file.getValue().eventType(), file.getValue().body());
       addVariants("jira", file.getValue().eventType(), file.getValue().body());
     }
-    flush();
+    events.flushEvents();
 
     OffsetRanges cut = new OffsetRanges(Map.of(0, new OffsetRanges.Range(0, added)));
-    EmbeddedClickHouse server = STACK.clickHouse();
-    ClickHouseClient writer =
-        new ClickHouseClient(
-            URI.create(server.httpUrl()),
-            EmbeddedClickHouse.WRITER,
-            server.writerPassword(),
-            DATABASE);
     JsonNode summary = writer.query(new AuditQueries(cut).aggregateSummary()).at("/data/0");
     assertThat(summary.path("examples")).as(summary.toString()).isEmpty();
     assertThat(summary.path("unverified_cells").asLong()).isZero();
@@ -198,8 +172,7 @@ class RecountAgreementIT {
     return bodies;
   }
 
-  private void addVariants(String source, String type, JsonNode body)
-      throws IOException, InterruptedException {
+  private void addVariants(String source, String type, JsonNode body) throws IOException {
     List<String> times =
         switch (type) {
           case "pull_request" ->
@@ -241,14 +214,14 @@ class RecountAgreementIT {
   }
 
   private void addEach(String source, String type, JsonNode body, String path, List<String> values)
-      throws IOException, InterruptedException {
+      throws IOException {
     for (String value : values) {
       addWith(source, type, body, path, value);
     }
   }
 
   private void addWith(String source, String type, JsonNode body, String path, String value)
-      throws IOException, InterruptedException {
+      throws IOException {
     int end = path.lastIndexOf('/');
     JsonNode copy = body.deepCopy();
     if (!(copy.at(path.substring(0, end)) instanceof ObjectNode parent)) {
@@ -259,52 +232,11 @@ class RecountAgreementIT {
     add(source, type, copy);
   }
 
-  private void add(String source, String type, JsonNode body)
-      throws IOException, InterruptedException {
-    byte[] bytes = body.toString().getBytes(UTF_8);
-    NormalizedEvent event = Bodies.normalize(source, type, bytes);
-    ObjectNode row = JSON.createObjectNode();
-    row.put("org", "body" + added);
-    row.put("source", source);
-    row.put("event_type", type);
-    row.put("event_id", "e");
-    row.put("kafka_offset", added);
-    row.put("received_at", clickHouse(event.receipt().receivedAt()));
-    row.put("payload_time", clickHouse(event.time().payloadTime()));
-    row.put("event_time", clickHouse(event.time().eventTime()));
-    // Mark the event as late, so that the view sums its contributions without needing a window.
-    row.put("late", 1);
-    row.put("person_id", event.credit().personId());
-    ObjectNode counts = row.putObject("contributions");
-    event.credit().contributions().forEach((metric, n) -> counts.put(metric.column(), n));
-    row.put("payload", new String(bytes, UTF_8));
-    rows.add(row.toString());
+  /** Adds a late event, so that the view sums its contributions without needing a window. */
+  private void add(String source, String type, JsonNode body) {
+    events.add(
+        Bodies.normalize(source, type, body.toString().getBytes(UTF_8)),
+        Map.of("org", "body" + added, "kafka_offset", added, "late", 1));
     added++;
-    if (rows.size() == BATCH_SIZE) {
-      flush();
-    }
-  }
-
-  private void flush() throws IOException, InterruptedException {
-    insert("INSERT INTO agreement.normalized_events FORMAT JSONEachRow", String.join("\n", rows));
-    rows.clear();
-  }
-
-  private static String clickHouse(java.time.Instant time) {
-    return time.toString().replace("T", " ").replace("Z", "");
-  }
-
-  private static void insert(String sql, String body) throws IOException, InterruptedException {
-    EmbeddedClickHouse server = STACK.clickHouse();
-    HttpRequest request =
-        HttpRequest.newBuilder(
-                URI.create(server.httpUrl() + "/?query=" + URLEncoder.encode(sql, UTF_8)))
-            .header("X-ClickHouse-User", EmbeddedClickHouse.WRITER)
-            .header("X-ClickHouse-Key", server.writerPassword())
-            .timeout(Duration.ofMinutes(2))
-            .POST(HttpRequest.BodyPublishers.ofString(body))
-            .build();
-    HttpResponse<String> response = http.send(request, HttpResponse.BodyHandlers.ofString());
-    assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
   }
 }

@@ -22,7 +22,7 @@ class RecountComparisonIT extends RecountedTables {
   @Test
   void aDeletedRowIsADifferentCell() {
     insertConsistentHours();
-    database.run("DELETE FROM DB.normalized_events WHERE kafka_offset = 0");
+    database.run("DELETE FROM normalized_events WHERE kafka_offset = 0");
     assertThat(summary())
         .isEqualTo(
             "4 0 1 ['2024-05-01T10:00Z acme github 7 pr_opened: the payloads say 2, the view says 3']");
@@ -32,8 +32,8 @@ class RecountComparisonIT extends RecountedTables {
   void aSecondRowForOneEventIsADifferentCell() {
     insertConsistentHours();
     database.run(
-        "INSERT INTO DB.normalized_events SELECT * REPLACE ('2024-05-01 10:20:00.001' AS"
-            + " payload_time, 'another' AS content_hash) FROM DB.v_events_with_payloads WHERE kafka_offset = 0");
+        "INSERT INTO normalized_events SELECT * REPLACE ('2024-05-01 10:20:00.001' AS"
+            + " payload_time, 'another' AS content_hash) FROM v_events_with_payloads WHERE kafka_offset = 0");
     assertThat(summary()).startsWith("4 0 1 ['2024-05-01T10:00Z acme github 7 pr_opened: ");
   }
 
@@ -41,8 +41,8 @@ class RecountComparisonIT extends RecountedTables {
   void aChangedHourIsADifferentCell() {
     insertConsistentHours();
     database.run(
-        "INSERT INTO DB.employee_metrics_hourly SELECT * REPLACE (reviews + 1 AS reviews, version"
-            + " + 1 AS version) FROM DB.internal_employee_windows WHERE person_id = '8'");
+        "INSERT INTO employee_metrics_hourly SELECT * REPLACE (reviews + 1 AS reviews, version"
+            + " + 1 AS version) FROM internal_employee_windows WHERE person_id = '8'");
     assertThat(summary())
         .isEqualTo(
             "4 0 1 ['2024-05-01T11:00Z acme github 8 reviews: the payloads say 1, the view says 2']");
@@ -62,8 +62,8 @@ class RecountComparisonIT extends RecountedTables {
   void aCellWithAMissingPayloadIsUnverified() {
     insertConsistentHours();
     database.run(
-        "INSERT INTO DB.normalized_events SELECT * REPLACE (NULL AS payload, version + 1 AS"
-            + " version) FROM DB.v_events_with_payloads WHERE kafka_offset = 0");
+        "INSERT INTO normalized_events SELECT * REPLACE (NULL AS payload, version + 1 AS"
+            + " version) FROM v_events_with_payloads WHERE kafka_offset = 0");
     assertThat(summary()).isEqualTo("4 1 0 []");
   }
 
@@ -85,9 +85,9 @@ class RecountComparisonIT extends RecountedTables {
     int start = page.indexOf("ALTER TABLE", page.indexOf("## Switch off hourly activity"));
     String statements = page.substring(start, page.indexOf(";\n```", start));
     for (String statement : statements.split(";", -1)) {
-      database.run(statement.replace("hookline.", "DB."));
+      database.run(statement.replace("hookline.", ""));
     }
-    assertThat(database.rows("SELECT * FROM DB.v_employee_metrics_hourly")).isEmpty();
+    assertThat(database.rows("SELECT * FROM v_employee_metrics_hourly")).isEmpty();
     assertThat(summary()).isEqualTo("0 0 0 []");
   }
 
@@ -95,8 +95,8 @@ class RecountComparisonIT extends RecountedTables {
   void aCellWithAnUnparsablePayloadIsUnverified() {
     insertConsistentHours();
     database.run(
-        "INSERT INTO DB.normalized_events SELECT * REPLACE ('{\"n\": 1e999}' AS payload, version +"
-            + " 1 AS version) FROM DB.v_events_with_payloads WHERE kafka_offset = 0");
+        "INSERT INTO normalized_events SELECT * REPLACE ('{\"n\": 1e999}' AS payload, version +"
+            + " 1 AS version) FROM v_events_with_payloads WHERE kafka_offset = 0");
     assertThat(summary()).isEqualTo("4 1 0 []");
   }
 
@@ -112,7 +112,7 @@ class RecountComparisonIT extends RecountedTables {
   void aProviderWithoutARecountIsUnverifiedAndNotCompared() {
     insertConsistentHours();
     database.run(
-        "INSERT INTO DB.normalized_events SELECT * REPLACE ('new' AS source) FROM DB.v_events_with_payloads WHERE"
+        "INSERT INTO normalized_events SELECT * REPLACE ('new' AS source) FROM v_events_with_payloads WHERE"
             + " kafka_offset = 2");
     assertThat(summary()).isEqualTo("5 1 0 []");
   }
@@ -149,7 +149,7 @@ class RecountComparisonIT extends RecountedTables {
 
   private static void window(String person, String hour, String columns, String values) {
     database.run(
-        "INSERT INTO DB.employee_metrics_hourly (org, source, person_id, hour, version, %s) VALUES ('acme', 'github', '%s', '%s', 1, %s)"
+        "INSERT INTO employee_metrics_hourly (org, source, person_id, hour, version, %s) VALUES ('acme', 'github', '%s', '%s', 1, %s)"
             .formatted(columns, person, hour, values));
   }
 }

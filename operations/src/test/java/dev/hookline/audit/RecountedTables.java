@@ -4,14 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.clients.kafka.OffsetRanges;
-import dev.hookline.schema.ScratchDatabase;
+import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.testsupport.junit.ServersExtension;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -30,24 +29,19 @@ abstract class RecountedTables {
   static final String TEN = "\"2024-05-01T10:20:00Z\"";
   static final String ELEVEN = "\"2024-05-01T11:20:00.123Z\"";
 
-  static ScratchDatabase database;
+  static MigratedDatabase database;
   private final Map<String, List<String>> rows = new LinkedHashMap<>();
   int offset;
 
   @BeforeAll
   static void migrate() {
-    database = ScratchDatabase.migrated(STACK.clickHouse());
-  }
-
-  @AfterAll
-  static void drop() {
-    database.close();
+    database = MigratedDatabase.empty(STACK.clickHouse());
   }
 
   @BeforeEach
   void empty() {
-    database.run("TRUNCATE TABLE DB.normalized_events");
-    database.run("TRUNCATE TABLE DB.employee_metrics_hourly");
+    database.run("TRUNCATE TABLE normalized_events");
+    database.run("TRUNCATE TABLE employee_metrics_hourly");
   }
 
   void github(String eventType, String body) {
@@ -82,7 +76,7 @@ abstract class RecountedTables {
     rows.forEach(
         (columns, values) ->
             database.run(
-                "INSERT INTO DB.normalized_events (org, source, event_type, event_id, received_at,"
+                "INSERT INTO normalized_events (org, source, event_type, event_id, received_at,"
                     + " kafka_offset, payload, "
                     + columns
                     + ") VALUES "
@@ -97,12 +91,12 @@ abstract class RecountedTables {
         "SELECT source, person_id, formatDateTime(hour, '%Y-%m-%dT%H:%i', 'UTC'), metric, recounted FROM ("
             + cells.text()
             + ") ORDER BY ALL";
-    return database.rows(new Sql(select, cells.parameters()));
+    return MigratedDatabase.rows(database.writer(), new Sql(select, cells.parameters()));
   }
 
   String summary() {
     flush();
-    List<String> rows = database.rows(queries().aggregateSummary());
+    List<String> rows = MigratedDatabase.rows(database.writer(), queries().aggregateSummary());
     assertThat(rows).hasSize(1);
     return rows.get(0);
   }

@@ -12,7 +12,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -58,15 +57,6 @@ class TableSummaryReaderIT {
         "{from: paid, window: 1d, groupBy: event_type, columns: {events: count()}}");
     tables.apply(folder, "");
     run("ALTER TABLE typed_broken DROP COLUMN readable");
-  }
-
-  @AfterAll
-  static void dropTables() {
-    run("DROP DATABASE IF EXISTS " + database.name() + "_own SYNC");
-    database
-        .writer()
-        .strings(Sql.of("SHOW TABLES LIKE 'typed%'"))
-        .forEach(table -> run("DROP TABLE " + table + " SYNC"));
   }
 
   @Test

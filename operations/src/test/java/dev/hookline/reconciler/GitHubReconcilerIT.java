@@ -37,8 +37,8 @@ class GitHubReconcilerIT extends ReconciledOrganisation {
   private ReconcileResult reconcileAfter(long minutes) {
     api.hooks.org = org;
     api.sleep(Duration.ofMinutes(minutes));
-    tables.flush();
-    return new GitHubReconciler(client, org, tables.writer, api).run(List.of());
+    database.events().flush();
+    return new GitHubReconciler(client, org, database.writer(), api).run(List.of());
   }
 
   private void redeliver(int status) {
@@ -49,11 +49,11 @@ class GitHubReconcilerIT extends ReconciledOrganisation {
       }
     }
     api.hooks.requested.clear();
-    tables.flush();
+    database.events().flush();
   }
 
   private HookCompleteness completeness() {
-    return HookCompleteness.read(tables.writer).stream()
+    return HookCompleteness.read(database.writer()).stream()
         .filter(hook -> hook.org().equals(org))
         .findFirst()
         .orElseThrow();
@@ -139,19 +139,20 @@ class GitHubReconcilerIT extends ReconciledOrganisation {
     var other =
         CompletableFuture.supplyAsync(
             () ->
-                new GitHubReconciler(api.client(line -> {}), org, tables.writer, api)
+                new GitHubReconciler(api.client(line -> {}), org, database.writer(), api)
                     .run(List.of()));
     reconcileAfter(0);
     assertThat(other.join().problems()).isEmpty();
     redeliver(202);
 
     assertThat(completeness()).extracting("missing", "redelivered").containsExactly(0L, 3L);
-    assertThat(tables.lines("SELECT event_id FROM v_events WHERE org = '" + org + "'")).hasSize(3);
+    assertThat(database.lines("SELECT event_id FROM v_events WHERE org = '" + org + "'"))
+        .hasSize(3);
   }
 
   @Test
   void aRunReadsNoOldEvents() throws IOException {
-    tables.lines(
+    database.run(
         """
         INSERT INTO normalized_events (org, source, event_id, received_at)
         SELECT '%s', 'github', toString(number), now() - INTERVAL 9 DAY FROM numbers(100000)"""

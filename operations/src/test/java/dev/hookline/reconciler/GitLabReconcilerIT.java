@@ -49,7 +49,8 @@ class GitLabReconcilerIT extends ReconciledOrganisation {
         .containsExactly(start.plusSeconds(120), 0L, 1L);
     String pushTime =
         "SELECT toUInt32(pushed_at) FROM pushes WHERE org = '%s' AND event_id LIKE 'reconcile:%%'";
-    assertThat(tables.lines(pushTime.formatted(org))).containsExactly("" + start.getEpochSecond());
+    assertThat(database.lines(pushTime.formatted(org)))
+        .containsExactly("" + start.getEpochSecond());
   }
 
   @Test
@@ -69,10 +70,10 @@ class GitLabReconcilerIT extends ReconciledOrganisation {
   @Test
   void anEventOfTwoHooksCountsOnceAfterItsPayloadWasDeleted() throws Exception {
     store(push(1));
-    tables.flush();
+    database.events().flush();
     String deletePayloads =
         "ALTER TABLE normalized_events UPDATE payload = NULL WHERE org = '%s' SETTINGS mutations_sync = 1";
-    tables.writer.execute(Sql.of(deletePayloads.formatted(org)));
+    database.writer().execute(Sql.of(deletePayloads.formatted(org)));
     gitlab.log(HOOK, push(1), "503");
     gitlab.log(HOOK, push(2), "503");
 
@@ -182,7 +183,7 @@ class GitLabReconcilerIT extends ReconciledOrganisation {
   }
 
   private boolean store(OutgoingDelivery delivery) {
-    tables.add(delivery, api.now().minusSeconds(420));
+    database.events().add(delivery, api.now().minusSeconds(420));
     return true;
   }
 
@@ -192,12 +193,13 @@ class GitLabReconcilerIT extends ReconciledOrganisation {
         Settings.of(
             ApiConfig.GitLab.class, Map.of("url", gitlab.url(), "token", FakeApiServer.TOKEN));
     GitLabApi client = new GitLabApi(config, "acme", api, line -> {});
-    return new GitLabReconciler(client, org, tables.writer, gateway).run(List.of(), tables::flush);
+    return new GitLabReconciler(client, org, database.writer(), gateway)
+        .run(List.of(), database.events()::flush);
   }
 
   private HookCompleteness completeness() {
-    tables.flush();
-    return HookCompleteness.read(tables.writer).stream()
+    database.events().flush();
+    return HookCompleteness.read(database.writer()).stream()
         .filter(row -> row.org().equals(org))
         .findFirst()
         .orElseThrow();

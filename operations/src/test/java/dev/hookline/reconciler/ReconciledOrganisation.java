@@ -26,7 +26,7 @@ abstract class ReconciledOrganisation {
   @RegisterExtension
   static final ServersExtension STACK = ServersExtension.with(ServerType.CLICKHOUSE);
 
-  static EventTables tables;
+  static MigratedDatabase database;
 
   /** The fake API server, whose clock is seven minutes ahead. */
   final FakeApiServer api =
@@ -47,7 +47,7 @@ abstract class ReconciledOrganisation {
 
   @BeforeAll
   static void migrate() {
-    tables = new EventTables(STACK.clickHouse(), MigratedDatabase.NAME);
+    database = MigratedDatabase.empty(STACK.clickHouse());
   }
 
   @AfterEach
@@ -60,6 +60,6 @@ abstract class ReconciledOrganisation {
   }
 
   void receive(Webhook webhook, Instant at) {
-    tables.add(EventTables.delivery(org, webhook), at.minusSeconds(420));
+    database.events().add(org, webhook, at.minusSeconds(420));
   }
 }

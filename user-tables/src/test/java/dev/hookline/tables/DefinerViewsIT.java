@@ -7,9 +7,7 @@ import dev.hookline.clients.Http;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Literals;
 import dev.hookline.clients.clickhouse.Sql;
-import dev.hookline.schema.MigrationSettings;
-import dev.hookline.schema.Migrator;
-import dev.hookline.standalone.servers.DataDirectory;
+import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.standalone.servers.Password;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import java.io.IOException;
@@ -64,12 +62,9 @@ class DefinerViewsIT {
 
   @BeforeAll
   static void start(@TempDir Path folder) throws IOException {
-    DataDirectory stack = new DataDirectory(home);
-    server = EmbeddedClickHouse.start(stack, 0, stack.backups().toString(), /* sync= */ false);
-    URI url = URI.create(server.httpUrl());
-    String password = server.passwordOf(Password.MIGRATION);
-    new Migrator(MigrationSettings.of(url, MigrationSettings.MIGRATION, password, "")).migrate();
-    migration = new ClickHouseClient(url, MigrationSettings.MIGRATION, password, "hookline");
+    MigratedDatabase database = MigratedDatabase.withRealGrants(home, /* sync= */ false);
+    server = database.server();
+    migration = database.as(Password.MIGRATION);
     String row = "SELECT 'acme', 'shop', '{\"n\": 1, \"note\": \"%s\"}'".formatted(PAYLOAD);
     migration.execute(Sql.of("INSERT INTO rejected_events (org, source, payload) " + row));
     migration.execute(

@@ -5,14 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
-import dev.hookline.schema.MigrationSettings;
-import dev.hookline.schema.Migrator;
+import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.standalone.servers.DataDirectory;
 import dev.hookline.standalone.servers.Password;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import dev.hookline.tables.derived.DerivedTableRefresher;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,28 +34,23 @@ class UserTableMigratorIT {
       "SELECT sum(toUInt8(JSONExtractString(assumeNotNull(payload), 'amount'))) AS total FROM v_events_with_payloads";
 
   @TempDir static Path home;
-  private static EmbeddedClickHouse server;
+  private static MigratedDatabase database;
 
   @TempDir Path folder;
 
   @BeforeAll
   static void start() {
-    DataDirectory stack = new DataDirectory(home);
-    server = EmbeddedClickHouse.start(stack, 0, stack.backups().toString(), /* sync= */ false);
-    String password = server.passwordOf(Password.MIGRATION);
-    URI url = URI.create(server.httpUrl());
-    new Migrator(MigrationSettings.of(url, MigrationSettings.MIGRATION, password, "")).migrate();
+    database = MigratedDatabase.withRealGrants(home, /* sync= */ false);
   }
 
   @AfterAll
   static void stop() {
-    server.close();
+    database.server().close();
   }
 
   @BeforeEach
   void createOneTable() throws IOException {
-    run(Password.MIGRATION, "DROP DATABASE IF EXISTS hookline_own SYNC");
-    run(Password.WRITER, "TRUNCATE TABLE normalized_events");
+    database.clear();
     insert("7");
     write("paid", HEADER + AMOUNTS + ";\n");
     assertThat(apply()).containsExactly("created hookline_own.paid");
@@ -134,7 +127,7 @@ class UserTableMigratorIT {
     run(Password.WRITER, "SYSTEM TEST VIEW hookline_own.paid UNSET FAKE TIME");
     insert("5");
 
-    new TableUpdater(as(Password.WRITER), Runnable::run, Runnable::run).poll();
+    new TableUpdater(database.as(Password.WRITER), Runnable::run, Runnable::run).poll();
 
     await()
         .atMost(Duration.ofMinutes(2))
@@ -221,7 +214,7 @@ class UserTableMigratorIT {
     assertThatThrownBy(() -> run(Password.ANALYST, "SYSTEM STOP VIEW hookline_own.paid"))
         .hasMessageContaining("privileges");
     ClickHouseClient definer =
-        new ClickHouseClient(URI.create(server.httpUrl()), "hookline_tables", "", "hookline");
+        new ClickHouseClient(database.url(), "hookline_tables", "", "hookline");
     assertThatThrownBy(() -> definer.text("SELECT 1", "TSV"))
         .hasMessageContaining("authentication failed");
   }
@@ -235,7 +228,7 @@ class UserTableMigratorIT {
         "metadata/hookline_own.*sql"
       })
   void anEmptyFileDoesNotKeepTheEngineFromStarting(String pattern) throws IOException {
-    server.kill();
+    database.server().kill();
     Path data = EmbeddedClickHouse.databaseFile(new DataDirectory(home)).getParent().getParent();
     try (Stream<Path> files = Files.walk(data, 4, FileVisitOption.FOLLOW_LINKS)) {
       List<Path> broken =
@@ -246,7 +239,7 @@ class UserTableMigratorIT {
       }
     }
 
-    server.restart();
+    database.server().restart();
 
     assertThat(run(Password.ANALYST, "SELECT count() FROM v_events")).isEqualTo("1");
     assertThat(apply()).singleElement().asString().endsWith("ed hookline_own.paid");
@@ -323,19 +316,19 @@ class UserTableMigratorIT {
 
   private static List<String> apply(Path directory) {
     List<String> lines = new ArrayList<>();
-    new UserTableMigrator(as(Password.MIGRATION), lines::add).apply(directory, "");
+    new UserTableMigrator(database.as(Password.MIGRATION), lines::add).apply(directory, "");
     return lines;
   }
 
   private static List<String> refresh() {
     List<String> lines = new ArrayList<>();
-    new DerivedTableRefresher(as(Password.WRITER), lines::add)
+    new DerivedTableRefresher(database.as(Password.WRITER), lines::add)
         .refreshOrEmpty(Duration.ofMinutes(2));
     return lines;
   }
 
   private static List<String> warnings() {
-    return new UserTables(as(Password.AUDITOR))
+    return new UserTables(database.as(Password.AUDITOR))
         .states(List.of()).stream()
             .map(TableState::failure)
             .filter(failure -> !failure.isEmpty())
@@ -358,14 +351,6 @@ class UserTableMigratorIT {
   }
 
   private static String run(Password user, String sql) {
-    return as(user).text(sql, "TSV").strip();
-  }
-
-  private static ClickHouseClient as(Password user) {
-    return new ClickHouseClient(
-        URI.create(server.httpUrl()),
-        "hookline_" + user.label(),
-        server.passwordOf(user),
-        "hookline");
+    return database.as(user).text(sql, "TSV").strip();
   }
 }

@@ -14,7 +14,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -42,11 +41,6 @@ class UserTablesIT {
     updater = shop.newUpdater();
     shop.store("e1", "{\"cents\": 7, \"l\": [1, null]}");
     shop.store("e2", "{\"cents\": 5}");
-  }
-
-  @AfterEach
-  void drop() {
-    shop.drop();
   }
 
   @Test

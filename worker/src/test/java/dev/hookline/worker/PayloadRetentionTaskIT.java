@@ -125,7 +125,6 @@ class PayloadRetentionTaskIT {
     assertThat(payloads("normalized_events"))
         .containsExactly("e1,none,1", "e2,none,1", "other,none,1");
     assertThat(shop.read("cents")).containsExactly("7", "5");
-    shop.drop();
   }
 
   /** The erasure came first, and a restore or a replay has brought the payload back. */
@@ -150,7 +149,6 @@ class PayloadRetentionTaskIT {
 
     assertThat(payloads("normalized_events")).containsExactly("e1,none,1", "e2,none,1");
     assertThat(shop.read("cents, street")).containsExactly("7 NULL", "5 Oak");
-    shop.drop();
   }
 
   /** Runs two rounds in a row, as two workers would. */

@@ -13,7 +13,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -32,11 +31,6 @@ class UserTablesTaskIT {
   @BeforeEach
   void create() throws IOException {
     shop = OrdersTable.create(MigratedDatabase.empty(STACK.clickHouse()).writer(), folder);
-  }
-
-  @AfterEach
-  void drop() {
-    shop.drop();
   }
 
   @Test

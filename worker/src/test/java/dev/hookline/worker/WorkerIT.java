@@ -5,8 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import dev.hookline.clients.Http;
 import dev.hookline.config.ConnectionStore;
-import dev.hookline.reconciler.EventTables;
 import dev.hookline.reconciler.fake.FakeApiServer;
+import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.simulator.organisation.SimulatedOrganisation;
 import dev.hookline.simulator.organisation.Webhook;
 import dev.hookline.testsupport.junit.RawHttp;
@@ -46,10 +46,10 @@ class WorkerIT extends WorkerFixture {
           .contains(
               "{state=\"failing\",task=\"reconcile-acme\"} 1", "{state=\"off\",task=\"rules\"} 1");
 
-      EventTables tables = new EventTables(SERVERS.clickHouse(), "reconciled");
+      MigratedDatabase database = MigratedDatabase.empty(SERVERS.clickHouse(), "reconciled");
       await().atMost(TIMEOUT).until(() -> readiness().isUp());
       assertThat(api.hooks.requested).contains(webhooks.get(0));
-      tables.lines("INSERT INTO normalized_events (org, event_id) VALUES ('acme', '1')");
+      database.run("INSERT INTO normalized_events (org, event_id) VALUES ('acme', '1')");
       await()
           .atMost(TIMEOUT)
           .until(

@@ -1,6 +1,5 @@
 package dev.hookline.chaos.tables;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.audit.ObjectComparison;
@@ -20,7 +19,6 @@ import dev.hookline.chaos.checker.ViewsAgree;
 import dev.hookline.chaos.checker.Violation;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.contract.EventIdentity;
-import dev.hookline.provider.Bodies;
 import dev.hookline.schema.EventLoader;
 import dev.hookline.schema.MigrationSettings;
 import dev.hookline.schema.Migrator;
@@ -278,13 +276,13 @@ class TablesReaderIT {
     new Migrator(settings).migrate();
     Ledger.create(writer);
     definitionChanged = true;
-    EventLoader rows = new EventLoader();
+    EventLoader rows = new EventLoader(writer);
     for (int id = 1; id <= 3; id++) {
       String body = "{\"repository\": {\"id\": " + id + ", \"full_name\": \"acme/shop\"}}";
       EventIdentity identity = new EventIdentity("acme", "github", "e" + id);
-      rows.add(Bodies.normalize(identity, "star", body.getBytes(UTF_8), Instant.now()));
+      rows.add(identity, "star", body, Instant.now());
     }
-    rows.flush(sql -> writer.text(sql, "TSV"));
+    rows.flush();
     Observations correct = withObjects();
     assertThat(new ObjectsAgree().check(correct)).isEmpty();
     assertThat(new NotVacuous().check(correct))

@@ -30,22 +30,17 @@ class RecoverCommandIT extends AuditedInstallation {
         Files.createDirectory(home.resolve("tables")).resolve("actions.yaml"),
         "source: github\ncolumns: {action: {path: action, type: String}}");
     new UserTableMigrator(writer(), line -> {}).apply(home.resolve("tables"), "");
-    try {
-      run("TRUNCATE TABLE typed_actions");
-      run("ALTER TABLE typed_actions ADD CONSTRAINT broken CHECK NOT readable");
-      RecoveryResult broken = recover(() -> {}, step -> {});
-      assertThatThrownBy(() -> RecoverCommand.exitCode(broken, /* hasAllTables= */ true))
-          .isInstanceOf(HooklineException.class)
-          .hasMessageContaining("the typed table actions lacks rows");
+    run("TRUNCATE TABLE typed_actions");
+    run("ALTER TABLE typed_actions ADD CONSTRAINT broken CHECK NOT readable");
+    RecoveryResult broken = recover(() -> {}, step -> {});
+    assertThatThrownBy(() -> RecoverCommand.exitCode(broken, /* hasAllTables= */ true))
+        .isInstanceOf(HooklineException.class)
+        .hasMessageContaining("the typed table actions lacks rows");
 
-      run("ALTER TABLE typed_actions DROP CONSTRAINT broken");
-      RecoveryResult repaired = recover(() -> {}, step -> {});
-      assertThat(RecoverCommand.exitCode(repaired, /* hasAllTables= */ true))
-          .isEqualTo(ExitCode.OK);
-      assertThatThrownBy(() -> RecoverCommand.exitCode(repaired, /* hasAllTables= */ false))
-          .hasMessageContaining("the file of a table");
-    } finally {
-      run("DROP TABLE typed_actions, %s_own.actions SYNC".formatted(DATABASE));
-    }
+    run("ALTER TABLE typed_actions DROP CONSTRAINT broken");
+    RecoveryResult repaired = recover(() -> {}, step -> {});
+    assertThat(RecoverCommand.exitCode(repaired, /* hasAllTables= */ true)).isEqualTo(ExitCode.OK);
+    assertThatThrownBy(() -> RecoverCommand.exitCode(repaired, /* hasAllTables= */ false))
+        .hasMessageContaining("the file of a table");
   }
 }

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.hookline.audit.AuditedLog;
 import dev.hookline.cli.CommandRun;
-import dev.hookline.cli.installation.Installation;
+import dev.hookline.cli.TestInstallation;
 import dev.hookline.clients.kafka.WebhookLog;
 import dev.hookline.contract.ContentHash;
 import dev.hookline.contract.ContentType;
@@ -42,26 +42,13 @@ import org.junit.jupiter.api.io.TempDir;
 class RejectsCommandIT extends AuditedLog {
 
   @TempDir private Path home;
-  private Path installationFile;
+  private TestInstallation installation;
 
   @BeforeEach
   void writeInstallationFile() throws IOException {
-    installationFile =
-        Files.writeString(
-            home.resolve("installation.yaml"),
-            """
-        gateway: http://127.0.0.1:1
-        admin: http://127.0.0.1:1
-        flink: http://127.0.0.1:1
-        kafka: {bootstrapServers: "%s"}
-        clickhouse: {url: "%s", database: %s, analystPassword: "%s", writerPassword: "%s"}
-        """
-                .formatted(
-                    STACK.kafka().bootstrapServers(),
-                    STACK.clickHouse().httpUrl(),
-                    DATABASE,
-                    STACK.clickHouse().analystPassword(),
-                    STACK.clickHouse().writerPassword()));
+    installation =
+        TestInstallation.create(home, database)
+            .set("kafka", "{bootstrapServers: '%s'}".formatted(STACK.kafka().bootstrapServers()));
   }
 
   /** This test runs first, because it audits the whole topic. */
@@ -144,9 +131,7 @@ class RejectsCommandIT extends AuditedLog {
           "/jobs/overview",
           """
           {"jobs": [{"state": "RUNNING", "tasks": {"total": 1, "running": 1}}]}""");
-      String settings = Files.readString(installationFile);
-      Files.writeString(
-          installationFile, settings.replaceFirst("flink: .*", "flink: " + flink.base()));
+      installation.set("flink", flink.base());
       var replay = CompletableFuture.supplyAsync(() -> rejects("replay 0/93 0/94"));
       await().atMost(TIMEOUT).pollInSameThread().until(() -> !records("fits").isEmpty());
       var sent = records("wide").get(0);
@@ -186,9 +171,10 @@ class RejectsCommandIT extends AuditedLog {
   void aRejectThatIsTooLargeForKafkaStaysOpen() throws IOException {
     run("DELETE FROM normalized_events WHERE event_id = 'big'");
     reject(4, "unreadable_payload", "big", bigBody());
-    String settings = Files.readString(installationFile);
-    Files.writeString(
-        installationFile, settings.replace("kafka: {", "kafka: {maxRecordSize: 1MiB, "));
+    installation.set(
+        "kafka",
+        "{maxRecordSize: 1MiB, bootstrapServers: '%s'}"
+            .formatted(STACK.kafka().bootstrapServers()));
     assertThat(rejects("replay 0/4").out()).contains("0/4 not replayed", "kafka.maxRecordSize");
   }
 
@@ -226,8 +212,7 @@ class RejectsCommandIT extends AuditedLog {
         home.resolve("gateway.yaml"),
         "organisations: {shop: {secrets: {custom-woo: [secret]}, sources: {custom-woo: {signature: 'header:S', id: %s}}}}"
             .formatted(id));
-    String settings = Files.readString(installationFile).replace("gatewayConfig: gateway.yaml", "");
-    Files.writeString(installationFile, settings + "gatewayConfig: gateway.yaml");
+    installation.set("gatewayConfig", "gateway.yaml");
   }
 
   private static void sendConflict(String json) throws Exception {
@@ -278,16 +263,13 @@ class RejectsCommandIT extends AuditedLog {
   }
 
   private CommandRun rejects(String arguments) {
-    return CommandRun.of(
-        home,
-        Map.of("HOOKLINE_INSTALLATION", installationFile.toString()),
-        ("rejects " + arguments).split(" "));
+    return installation.run(("rejects " + arguments).split(" "));
   }
 
   /** The records of one identity, oldest first. */
   private List<ConsumerRecord<byte[], byte[]>> records(String id) {
     List<ConsumerRecord<byte[], byte[]>> all = new ArrayList<>();
-    try (WebhookLog log = new WebhookLog(Installation.load(installationFile, Map.of()).kafka())) {
+    try (WebhookLog log = new WebhookLog(installation.load().kafka())) {
       log.read(log.now(), all::add, progress -> {});
     }
     return all.stream()

@@ -22,11 +22,13 @@ class StaysErasedIT extends AuditedInstallation {
         """
         INSERT INTO rejected_events (topic, kafka_partition, kafka_offset, reason, org, source, event_id)
         VALUES ('webhook-events', 0, 3, 'unreadable_payload', 'acme', 'github', 'a')""");
-    assertThat(hookline("rejects", "show", "0/3")).contains("abbott");
+    assertThat(commands.output("rejects", "show", "0/3")).contains("abbott");
 
     erase();
 
-    assertThat(hookline("rejects", "show", "0/3")).contains("erased").doesNotContain("abbott");
+    assertThat(commands.output("rejects", "show", "0/3"))
+        .contains("erased")
+        .doesNotContain("abbott");
   }
 
   @Test
@@ -40,7 +42,7 @@ class StaysErasedIT extends AuditedInstallation {
     List<String> output = new CopyOnWriteArrayList<>();
     recover(
         () -> {
-          assertThat(lines("SELECT hash FROM erasures")).as("for the worker").isNotEmpty();
+          assertThat(database.lines("SELECT hash FROM erasures")).as("for the worker").isNotEmpty();
           installation.backups().restore(backup, step -> {});
           assertThat(tablesWithTheName()).contains("normalized_events");
           assertThat(Completeness.of(installation.status()).title())
@@ -53,7 +55,7 @@ class StaysErasedIT extends AuditedInstallation {
         .containsSubsequence(
             "The data flows again", "rebuild: ", "Only the proof remains", "audit: ");
     assertThat(tablesWithTheName()).isEmpty();
-    assertThat(lines("SELECT event_id FROM normalized_events FINAL WHERE erased"))
+    assertThat(database.lines("SELECT event_id FROM normalized_events FINAL WHERE erased"))
         .containsExactlyInAnyOrder("a", "b", "c");
   }
 }

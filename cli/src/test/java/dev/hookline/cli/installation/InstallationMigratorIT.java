@@ -28,7 +28,6 @@ import java.util.Objects;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -36,24 +35,20 @@ import org.junit.jupiter.api.io.TempDir;
 
 class InstallationMigratorIT {
 
-  @RegisterExtension static final ServersExtension STACK = ServersExtension.with(ServerType.KAFKA);
+  @RegisterExtension
+  static final ServersExtension STACK =
+      ServersExtension.with(ServerType.KAFKA, ServerType.CLICKHOUSE);
 
   private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
-  private EmbeddedClickHouse clickHouse;
+  private final EmbeddedClickHouse clickHouse = STACK.clickHouse();
 
-  /**
-   * Starts a separate ClickHouse for each test, because the prefix check looks at the newest stored
-   * event.
-   */
+  /** Each test needs a new database, because the prefix check looks at the newest stored event. */
   @BeforeEach
-  void start(@TempDir Path directory) {
-    clickHouse = EmbeddedClickHouse.startForTests(directory);
-  }
-
-  @AfterEach
-  void stop() {
-    clickHouse.close();
+  void dropDatabase() {
+    new ClickHouseClient(
+            URI.create(clickHouse.httpUrl()), clickHouse.user(), clickHouse.password(), "system")
+        .execute(Sql.of("DROP DATABASE IF EXISTS hookline SYNC"));
   }
 
   @Test
@@ -90,9 +85,6 @@ class InstallationMigratorIT {
   @Test
   void aDatabaseThatIsNewerThanTheJobNeedsARecoveryWhateverAnAuditSays() throws Exception {
     Installation installation = withPrefix("lost.");
-    ClickHouseClient server =
-        new ClickHouseClient(
-            URI.create(clickHouse.httpUrl()), clickHouse.user(), clickHouse.password(), "system");
     InstallationMigrator.apply(installation);
     try (WebhookLog log = new WebhookLog(installation.kafka());
         Admin admin = Admin.create(installation.kafka().clientSettings())) {
@@ -107,7 +99,7 @@ class InstallationMigratorIT {
     InstallationMigrator.apply(installation);
     assertThat(RecoveryState.read(installation.analyst())).isEqualTo(RecoveryState.RECOVERED);
 
-    server.execute(Sql.of("DROP DATABASE hookline SYNC"));
+    dropDatabase();
 
     assertThat(InstallationMigrator.apply(installation).changes())
         .anyMatch(line -> line.contains("recover --backup"));

@@ -1,14 +1,11 @@
 package dev.hookline.cli.status;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.config.Urls;
 import dev.hookline.contract.EventIdentity;
-import dev.hookline.provider.Bodies;
 import dev.hookline.provider.github.GitHubCommitParents;
-import dev.hookline.schema.EventLoader;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.status.Status;
@@ -29,18 +26,14 @@ class OrganisationStatusIT {
 
   @Test
   void parentsThatTheWorkerFetchedAreNoDelivery() {
-    EventLoader rows = new EventLoader();
+    MigratedDatabase database = MigratedDatabase.empty(SERVERS.clickHouse());
     Map.of("ping", "2026-03-01T00:00:00Z", GitHubCommitParents.EVENT_TYPE, "2026-03-02T00:00:00Z")
         .forEach(
             (type, at) ->
-                rows.add(
-                    Bodies.normalize(
-                        new EventIdentity("acme", "github", type),
-                        type,
-                        "{}".getBytes(UTF_8),
-                        Instant.parse(at))));
-    MigratedDatabase database = MigratedDatabase.empty(SERVERS.clickHouse());
-    rows.flush(sql -> database.writer().text(sql, "TSV"));
+                database
+                    .events()
+                    .add(new EventIdentity("acme", "github", type), type, "{}", Instant.parse(at)));
+    database.events().flush();
 
     assertThat(OrganisationStatus.lastDeliveries(database.analyst()))
         .isEqualTo(Map.of("acme", "2026-03-01T00:00:00Z"));

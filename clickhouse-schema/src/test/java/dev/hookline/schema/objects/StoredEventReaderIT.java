@@ -41,7 +41,7 @@ class StoredEventReaderIT {
   @BeforeAll
   static void store() {
     writer = MigratedDatabase.empty(STACK.clickHouse()).writer();
-    EventLoader rows = new EventLoader();
+    EventLoader rows = new EventLoader(writer);
     for (Bodies.Example example : Bodies.githubExamples()) {
       String form = "payload=" + URLEncoder.encode(example.body().toString(), UTF_8);
       rows.add(
@@ -53,7 +53,7 @@ class StoredEventReaderIT {
     String invalid = "\u00e0\u0081\u0081";
     String body = "{\"sender\": {\"id\": 1, \"login\": \"%s \\ud83d \\u0000\"}}";
     rows.add(event("star", ContentType.JSON, body.formatted(invalid).getBytes(ISO_8859_1)));
-    rows.flush(sql -> writer.text(sql, "TSV"));
+    rows.flush();
   }
 
   @Test

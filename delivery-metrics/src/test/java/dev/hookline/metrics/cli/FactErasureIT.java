@@ -1,6 +1,5 @@
 package dev.hookline.metrics.cli;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
@@ -13,7 +12,6 @@ import dev.hookline.maintenance.erasure.PersonSearch;
 import dev.hookline.maintenance.erasure.SimulatedCompany;
 import dev.hookline.maintenance.erasure.Term;
 import dev.hookline.outbox.OutboxConfig;
-import dev.hookline.provider.Bodies;
 import dev.hookline.schema.EventLoader;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.standalone.servers.ServerType;
@@ -95,15 +93,15 @@ class FactErasureIT {
 
   @Test
   void anAccountThatTheCatalogNamesByAFormerLoginStaysInItsTeam() {
-    EventLoader events = new EventLoader();
+    EventLoader events = new EventLoader(writer);
     Instant at = Instant.parse("2026-03-02T00:00:00Z");
     for (String login : List.of("zquill", "zmarsh")) {
       at = at.plusSeconds(60);
-      byte[] body = PUSH.formatted(at.getEpochSecond(), login).getBytes(UTF_8);
+      String body = PUSH.formatted(at.getEpochSecond(), login);
       EventIdentity identity = new EventIdentity("acme", "github", "e" + at.getEpochSecond());
-      events.add(Bodies.normalize(identity, "push", body, at));
+      events.add(identity, "push", body, at);
     }
-    events.flush(sql -> writer.text(sql, "TSV"));
+    events.flush();
     applyCatalog("{\"teams\": {\"core\": [\"github:zquill\"]}}", 1);
 
     try (ErasureService erasures = erasures()) {

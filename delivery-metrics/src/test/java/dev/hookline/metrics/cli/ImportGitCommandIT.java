@@ -4,27 +4,35 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.cli.command.AuditedInstallation;
 import dev.hookline.factstore.FactStore;
-import java.nio.file.Files;
+import dev.hookline.importer.StoringGateway;
+import java.io.IOException;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.eclipse.jgit.api.Git;
 import org.eclipse.jgit.lib.PersonIdent;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class ImportGitCommandIT extends AuditedInstallation {
+  @AutoClose private StoringGateway gateway;
+
+  @BeforeEach
+  void startGateway() throws IOException {
+    gateway = new StoringGateway(writer());
+    commands.set("gateway", gateway.address());
+  }
 
   @Test
   void theImportReturnsWhenTheFactsIncludeIt() throws Exception {
-    run("TRUNCATE TABLE fact_progress");
     Path clone = home.resolve("shop");
     PersonIdent author = new PersonIdent("Ada", "ada@example.org");
     try (Git git = Git.init().setDirectory(clone.toFile()).call()) {
       git.commit().setAuthor(author).setCommitter(author).setSign(false).setMessage("One").call();
     }
     String[] command = {"import", "git", clone.toString(), "--org", "acme"};
-    assertThat(hookline(command))
+    assertThat(commands.output(command))
         .contains("The metrics do not show this yet, and no worker responds");
 
     // This fake worker computes the facts 2 s after the command has checked that it is running.
@@ -33,7 +41,7 @@ class ImportGitCommandIT extends AuditedInstallation {
         asked.thenRunAsync(
             () -> new FactStore(installation.requireWriter()).update(),
             CompletableFuture.delayedExecutor(2, TimeUnit.SECONDS));
-    gateway.createContext(
+    gateway.server.createContext(
         "/livez",
         exchange -> {
           try (exchange) {
@@ -41,13 +49,11 @@ class ImportGitCommandIT extends AuditedInstallation {
             asked.complete(null);
           }
         });
-    Files.writeString(
-        home.resolve("installation.yaml"),
-        "worker: " + installation.gateway(),
-        StandardOpenOption.APPEND);
+    commands.set("worker", gateway.address());
 
-    assertThat(hookline(command)).contains("The metrics are current until");
-    assertThat(lines("SELECT title FROM v_changes WHERE source = 'git'")).containsExactly("One");
+    assertThat(commands.output(command)).contains("The metrics are current until");
+    assertThat(database.lines("SELECT title FROM v_changes WHERE source = 'git'"))
+        .containsExactly("One");
     computed.join();
   }
 }

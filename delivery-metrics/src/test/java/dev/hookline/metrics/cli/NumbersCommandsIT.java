@@ -45,7 +45,7 @@ class NumbersCommandsIT {
         {"repository": {"id": 1, "full_name": "acme/shop"}, "sender": {"id": 7, "login": "ada"}}
         """
             .getBytes(UTF_8);
-    EventLoader rows = new EventLoader();
+    EventLoader rows = new EventLoader(writer);
     for (String org : List.of("acme", "umbrella")) {
       for (String id : List.of("0", "1", "2")) {
         rows.add(
@@ -67,7 +67,7 @@ class NumbersCommandsIT {
             .formatted(Instant.now(), "a".repeat(40), Instant.now().minusSeconds(40 * 86_400L))
             .getBytes(UTF_8);
     rows.add(Bodies.normalize(new EventIdentity("wayne", "git", "1"), "refs", tag, Instant.now()));
-    rows.flush(sql -> writer.text(sql, "TSV"));
+    rows.flush();
     FactStore.updateAll(writer);
     installation = TestInstallation.create(home, database);
   }
@@ -200,7 +200,8 @@ class NumbersCommandsIT {
   void aConnectedOrganisationWithoutEventsIsNoTypo() throws Exception {
     String settings = "{\"secrets\": [{\"org\": \"empty\", \"source\": \"api\"}]}";
     try (StubServer admin = new StubServer().stub("/settings", settings)) {
-      TestInstallation withGateway = TestInstallation.create(home, database, admin.base());
+      TestInstallation withGateway =
+          TestInstallation.create(home, database).set("admin", admin.base());
       assertThat(withGateway.run("panel", "dora", "--org=empty").err())
           .contains("no event of 'empty' has arrived yet", "catalog suggest --org empty");
       withGateway.assertFails("did you mean acme?", "panel", "dora", "--org=acm");
@@ -310,7 +311,7 @@ class NumbersCommandsIT {
         {"id": "%s", "service": "%s", "%s": "%s"}
         """
             .formatted(id, service, timeField, at);
-    rows.add(Bodies.normalize(new EventIdentity(org, "api", id), type, body.getBytes(UTF_8), at));
+    rows.add(new EventIdentity(org, "api", id), type, body, at);
   }
 
   private static String lastWeek(String command) {

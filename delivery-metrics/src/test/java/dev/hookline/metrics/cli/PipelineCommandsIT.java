@@ -10,7 +10,6 @@ import dev.hookline.clients.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Tests what the delivery metrics add to the pipeline's commands, without a running worker. */
@@ -18,21 +17,20 @@ class PipelineCommandsIT extends AuditedInstallation {
 
   @Test
   void theStatusNamesOnlyTheOrganisationThatIsBehind() throws IOException {
-    lines("TRUNCATE TABLE fact_progress");
-    lines(
+    database.run(
         """
         INSERT INTO fact_progress (org, current_at)
         VALUES ('', '2026-01-05 10:00:00'), ('busy', '2026-01-05 10:00:00')""");
     String quietIsCurrent = "INSERT INTO fact_progress SELECT 'quiet', now64(3)";
-    lines(quietIsCurrent);
+    database.run(quietIsCurrent);
 
-    assertThat(command("status").out())
+    assertThat(commands.run("status").out())
         .containsPattern("current until 2026-01-05T10:00:00Z, .+ ago; organisations behind: 1\n")
         .containsPattern(
             "The metrics of busy are .+ behind: they may lack events since 2026-01-05T10:00:00Z")
         .doesNotContain("quiet");
-    lines(quietIsCurrent);
-    JsonNode json = new ObjectMapper().readTree(command("status", "--json").out());
+    database.run(quietIsCurrent);
+    JsonNode json = new ObjectMapper().readTree(commands.run("status", "--json").out());
     assertThat(json.get("facts_behind").toString())
         .isEqualTo("{\"busy\":\"2026-01-05T10:00:00Z\"}");
     assertThat(json.get("facts_current_at").asText()).isEqualTo("2026-01-05T10:00:00Z");
@@ -41,7 +39,7 @@ class PipelineCommandsIT extends AuditedInstallation {
 
   @Test
   void theAuditReportsOnTheEventsThoughTheFactsAreStuck() {
-    CommandRun audit = command("audit", "--wait", "15");
+    CommandRun audit = commands.run("audit", "--wait", "15");
 
     assertThat(audit.out().replaceAll(" +", " "))
         .containsSubsequence(
@@ -54,7 +52,7 @@ class PipelineCommandsIT extends AuditedInstallation {
 
   @Test
   void anErasureSaysThatTheMetricsDoNotShowItYet() {
-    assertThat(hookline("erase", "abbott", "--yes"))
+    assertThat(commands.output("erase", "abbott", "--yes"))
         .contains("The metrics do not show this yet, and no worker responds");
   }
 
@@ -64,20 +62,14 @@ class PipelineCommandsIT extends AuditedInstallation {
         Files.writeString(
             home.resolve("catalog.yaml"),
             "{organisation: acme, people: {Bud Abbott: ['github:abbott']}, teams: {shop: [Bud Abbott]}}");
-    assertThat(hookline("catalog", "apply", catalog.toString())).contains("applied");
-    assertThat(command("erase", "abbott").out()).contains("bud abbott (catalog)");
+    assertThat(commands.output("catalog", "apply", catalog.toString())).contains("applied");
+    assertThat(commands.run("erase", "abbott").out()).contains("bud abbott (catalog)");
     erase();
 
-    CommandRun again = command("catalog", "apply", catalog.toString());
+    CommandRun again = commands.run("catalog", "apply", catalog.toString());
 
     assertThat(again.err()).contains("names an erased person");
     assertThat(again.out()).contains("nothing to change");
     assertThat(tablesWithTheName()).isEmpty();
-    lines("TRUNCATE TABLE catalogs");
-  }
-
-  private CommandRun command(String... arguments) {
-    String file = home.resolve("installation.yaml").toString();
-    return CommandRun.of(home, Map.of("HOOKLINE_INSTALLATION", file), arguments);
   }
 }

@@ -10,8 +10,6 @@ import dev.hookline.cli.HooklineMain;
 import dev.hookline.cli.TestInstallation;
 import dev.hookline.contract.EventIdentity;
 import dev.hookline.factstore.FactStore;
-import dev.hookline.provider.Bodies;
-import dev.hookline.schema.EventLoader;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.simulator.organisation.SimulatedOrganisation;
 import dev.hookline.simulator.organisation.SimulatedPullRequest;
@@ -69,16 +67,12 @@ class WhereCommandIT {
     web.pullRequest(
         ada, hour(1), "vouchers", web.commit(ada, hour(1), "a").message("Sell vouchers"));
 
-    EventLoader rows = new EventLoader();
-    for (Webhook hook : webhooks) {
-      EventIdentity identity = new EventIdentity("umbrella", hook.source(), hook.deliveryId());
-      rows.add(Bodies.normalize(identity, hook.eventType(), hook.body(), hook.at()));
-    }
-    rows.add(
-        Bodies.normalize(
-            new EventIdentity("acme", "github", "1"), "ping", "{}".getBytes(UTF_8), Instant.now()));
     MigratedDatabase database = MigratedDatabase.empty(SERVERS.clickHouse());
-    rows.flush(sql -> database.writer().text(sql, "TSV"));
+    database
+        .events()
+        .addAll("umbrella", webhooks.stream())
+        .add(new EventIdentity("acme", "github", "1"), "ping", "{}", Instant.now())
+        .flush();
     FactStore.updateAll(database.writer());
     installation = TestInstallation.create(home, database);
   }

@@ -5,8 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.console.ConsolePlugin;
 import dev.hookline.console.SignOnChecks;
+import dev.hookline.factstore.FactStore;
 import dev.hookline.reports.panel.Panels;
-import dev.hookline.reports.testing.SimulatedDatabase;
+import dev.hookline.reports.testing.CatalogRows;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.simulator.acme.OrganisationHistory;
 import dev.hookline.simulator.organisation.Webhook;
@@ -44,10 +45,9 @@ class MetricsSignOnIT extends SignOnChecks {
             new OrganisationHistory(1, now).span(Duration.ofDays(7)).size(4, 1).webhooks(),
             Stream.of(new Webhook("github", "issues", "e1", now, ISSUE.getBytes(UTF_8))));
     database = MigratedDatabase.empty(SERVERS.clickHouse());
-    new SimulatedDatabase(database.writer())
-        .add("acme", webhooks.map(MetricsSignOnIT::marked))
-        .applyCatalog("acme", SimulatedDatabase.CATALOG)
-        .computeFacts();
+    database.events().addAll("acme", webhooks.map(MetricsSignOnIT::marked)).flush();
+    CatalogRows.insert(database.writer(), "acme", CatalogRows.SIMULATED);
+    FactStore.updateAll(database.writer());
     insertReject(database);
   }
 

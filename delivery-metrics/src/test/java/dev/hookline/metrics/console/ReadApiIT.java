@@ -9,7 +9,7 @@ import dev.hookline.config.Settings;
 import dev.hookline.console.ConsoleConfig;
 import dev.hookline.console.ConsolePlugin;
 import dev.hookline.console.ConsoleServer;
-import dev.hookline.reports.testing.SimulatedDatabase;
+import dev.hookline.factstore.FactStore;
 import dev.hookline.reports.testing.TraceHistory;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.standalone.servers.ServerType;
@@ -57,7 +57,8 @@ class ReadApiIT {
   @BeforeAll
   static void start() throws IOException {
     database = MigratedDatabase.empty(SERVERS.clickHouse());
-    TraceHistory.addTo(new SimulatedDatabase(database.writer())).computeFacts();
+    TraceHistory.addTo(database);
+    FactStore.updateAll(database.writer());
     database.writer().execute(Sql.of(FINDING));
     Map<String, Object> clickhouse =
         Map.of(

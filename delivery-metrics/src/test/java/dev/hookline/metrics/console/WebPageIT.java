@@ -4,9 +4,12 @@ import static dev.hookline.console.ConsoleBrowser.HTML;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hookline.contract.EventIdentity;
+import dev.hookline.factstore.FactStore;
 import dev.hookline.panels.PeopleVisibility;
-import dev.hookline.reports.testing.SimulatedDatabase;
+import dev.hookline.reports.testing.CatalogRows;
 import dev.hookline.reports.testing.TraceHistory;
+import dev.hookline.reports.testing.UncountedOrganisation;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.simulator.acme.OrganisationHistory;
 import dev.hookline.simulator.organisation.Webhook;
@@ -93,16 +96,24 @@ class WebPageIT {
                         "hostile" + body.hashCode(),
                         now,
                         body.getBytes(UTF_8)));
-    TraceHistory.addTo(new SimulatedDatabase(database.writer()))
-        .add("acme", Stream.concat(history.webhooks().map(WebPageIT::withHostileTitle), waiting))
-        .applyCatalog("acme", SimulatedDatabase.CATALOG)
-        .reportDeployment("calm", now)
-        .add("calm", Stream.of(new Webhook("api", "deployment", "2", now, BLUE.getBytes(UTF_8))))
-        .addUncounted(
-            "umbrella",
-            new OrganisationHistory(2, monday).span(Duration.ofDays(14)).size(4, 1).webhooks(),
-            List.of("Deploy", "lint", "Release " + HTML))
-        .computeFacts();
+    TraceHistory.addTo(database);
+    UncountedOrganisation.addTo(
+        database.events(),
+        "umbrella",
+        new OrganisationHistory(2, monday).span(Duration.ofDays(14)).size(4, 1).webhooks(),
+        List.of("Deploy", "lint", "Release " + HTML));
+    database
+        .events()
+        .addAll("acme", Stream.concat(history.webhooks().map(WebPageIT::withHostileTitle), waiting))
+        .add(
+            new EventIdentity("calm", "api", "1"),
+            "deployment",
+            "{\"id\": \"1\", \"service\": \"orders\"}",
+            now)
+        .addAll("calm", Stream.of(new Webhook("api", "deployment", "2", now, BLUE.getBytes(UTF_8))))
+        .flush();
+    CatalogRows.insert(database.writer(), "acme", CatalogRows.SIMULATED);
+    FactStore.updateAll(database.writer());
     database
         .writer()
         .text(

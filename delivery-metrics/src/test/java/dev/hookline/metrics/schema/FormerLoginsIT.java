@@ -2,7 +2,7 @@ package dev.hookline.metrics.schema;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hookline.schema.ScratchDatabase;
+import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.testsupport.junit.ServersExtension;
 import org.junit.jupiter.api.Test;
@@ -18,25 +18,24 @@ class FormerLoginsIT {
 
   @Test
   void theCatalogMatchesAFormerLoginUnlessAnotherAccountHasIt() {
-    try (ScratchDatabase database = ScratchDatabase.migrated(STACK.clickHouse())) {
-      database.run(
-          """
-          INSERT INTO DB.accounts (org, source, kind, account_id, login, version, key_login)
-          SELECT 'acme', 'github', 'human', *, c2 FROM VALUES(
-              ('1', 'Ada', 1), ('1', 'ada-l', 2), ('2', 'kim', 5), ('2', 'kim-old', 6), ('3', 'Kim', 4),
-              ('4', 'deployer', 1), ('4', 'shipper', 2), ('5', 'zoe', 1), ('5', 'zoe-q', 2))""");
-      database.run(
-          """
-          INSERT INTO DB.catalogs (org, document) VALUES ('acme', '{"bots": ["deployer"], "people":
-              {"Ada": ["github:ada"], "Kim": ["github:kim"], "Old": ["github:zoe"], "Zoe": ["github:5"]}}')""");
+    MigratedDatabase database = MigratedDatabase.empty(STACK.clickHouse());
+    database.run(
+        """
+        INSERT INTO accounts (org, source, kind, account_id, login, version, key_login)
+        SELECT 'acme', 'github', 'human', *, c2 FROM VALUES(
+            ('1', 'Ada', 1), ('1', 'ada-l', 2), ('2', 'kim', 5), ('2', 'kim-old', 6), ('3', 'Kim', 4),
+            ('4', 'deployer', 1), ('4', 'shipper', 2), ('5', 'zoe', 1), ('5', 'zoe-q', 2))""");
+    database.run(
+        """
+        INSERT INTO catalogs (org, document) VALUES ('acme', '{"bots": ["deployer"], "people":
+            {"Ada": ["github:ada"], "Kim": ["github:kim"], "Old": ["github:zoe"], "Zoe": ["github:5"]}}')""");
 
-      assertThat(database.rows("SELECT login, kind, person FROM DB.v_accounts ORDER BY account_id"))
-          .containsExactly(
-              "ada-l human Ada",
-              "kim-old human github:2",
-              "Kim human Kim",
-              "shipper bot github:4",
-              "zoe-q human Zoe");
-    }
+    assertThat(database.rows("SELECT login, kind, person FROM v_accounts ORDER BY account_id"))
+        .containsExactly(
+            "ada-l human Ada",
+            "kim-old human github:2",
+            "Kim human Kim",
+            "shipper bot github:4",
+            "zoe-q human Zoe");
   }
 }

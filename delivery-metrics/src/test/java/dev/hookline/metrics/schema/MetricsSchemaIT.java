@@ -2,15 +2,14 @@ package dev.hookline.metrics.schema;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.schema.Schema;
 import dev.hookline.schema.SchemaContract;
-import dev.hookline.schema.ScratchDatabase;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.testsupport.junit.ServersExtension;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -20,7 +19,7 @@ class MetricsSchemaIT extends SchemaContract {
   @RegisterExtension
   static final ServersExtension STACK = ServersExtension.with(ServerType.CLICKHOUSE);
 
-  private static ScratchDatabase database;
+  private static MigratedDatabase database;
 
   static Schema metrics() {
     return Schema.all().stream()
@@ -31,12 +30,7 @@ class MetricsSchemaIT extends SchemaContract {
 
   @BeforeAll
   static void migrate() {
-    database = ScratchDatabase.migrated(STACK.clickHouse());
-  }
-
-  @AfterAll
-  static void close() {
-    database.close();
+    database = MigratedDatabase.empty(STACK.clickHouse());
   }
 
   @Override
@@ -45,7 +39,7 @@ class MetricsSchemaIT extends SchemaContract {
   }
 
   @Override
-  protected ScratchDatabase database() {
+  protected MigratedDatabase database() {
     return database;
   }
 
@@ -64,12 +58,12 @@ class MetricsSchemaIT extends SchemaContract {
     List<String> calls =
         database.rows(
             "SELECT extract(comment, 'SELECT [*] FROM (.+[)])') FROM system.tables"
-                + " WHERE database = 'DB' AND match(name, '^v_') AND match(create_table_query, '[{][a-z_]+:')");
+                + " WHERE database = currentDatabase() AND match(name, '^v_') AND match(create_table_query, '[{][a-z_]+:')");
 
     assertThat(calls)
         .hasSizeGreaterThanOrEqualTo(2)
-        .allSatisfy(call -> assertThat(database.rows("SELECT count() FROM DB." + call)).hasSize(1));
-    assertThat(database.rows("SELECT * FROM DB.v_dora(org = 'acme')")).hasSizeBetween(13, 14);
+        .allSatisfy(call -> assertThat(database.rows("SELECT count() FROM " + call)).hasSize(1));
+    assertThat(database.rows("SELECT * FROM v_dora(org = 'acme')")).hasSizeBetween(13, 14);
   }
 
   @Test
@@ -94,7 +88,7 @@ class MetricsSchemaIT extends SchemaContract {
         database.rows(
             "SELECT name, arrayStringConcat(arrayDistinct(extractAll("
                 + "create_table_query, '[{]([a-z_]+):')), ' ') AS parameters"
-                + " FROM system.tables WHERE database = 'DB' AND parameters <> ''");
+                + " FROM system.tables WHERE database = currentDatabase() AND parameters <> ''");
     assertThat(views).hasSizeGreaterThanOrEqualTo(2);
     for (String view : views) {
       List<String> words = List.of(view.split(" "));
@@ -102,7 +96,7 @@ class MetricsSchemaIT extends SchemaContract {
           words.stream()
               .skip(1)
               .map(name -> "`" + name + "` = " + arguments.get(name))
-              .collect(Collectors.joining(", ", "DB." + words.get(0) + "(", ")"));
+              .collect(Collectors.joining(", ", words.get(0) + "(", ")"));
       // For an empty period, only the views that list facts return no row.
       assertThat(database.rows("SELECT * FROM " + call).isEmpty())
           .as(call)

@@ -326,7 +326,7 @@ abstract class CommentChecks extends DeliveryRuleFixture {
     // Restart the runner, because it has dropped the digests as older than the rule and would not
     // read them again.
     stopRunner();
-    views.run(
+    database.run(
         """
         INSERT INTO findings FORMAT JSONEachRow {"org": "%s", "computed_at": "%s 08:00:00",
             "findings": [{"teams": ["web"], "text": "Since May, cart is slow."}, {"teams": ["other"], "text": "Elsewhere."},

@@ -38,7 +38,7 @@ abstract class DeliveryRuleFixture extends RuleFixture {
 
   @BeforeAll
   static void createFactStore() {
-    facts = new FactStore(views.writer);
+    facts = new FactStore(database.writer());
   }
 
   /**
@@ -139,7 +139,7 @@ abstract class DeliveryRuleFixture extends RuleFixture {
 
   /** Applies a catalog. The JSON may have single quotes. */
   void catalog(String json) {
-    views.run(
+    database.run(
         "INSERT INTO catalogs (org, document, version) SELECT '%s', '%s', %d"
             .formatted(org, json.replace('\'', '"'), ++catalogVersion));
     updateFacts();
@@ -147,7 +147,7 @@ abstract class DeliveryRuleFixture extends RuleFixture {
 
   /** Stores the new webhooks, and updates the facts. */
   void receive() {
-    views.insert(org, webhooks);
+    receive(org, webhooks);
     webhooks.clear();
     updateFacts();
   }

@@ -29,7 +29,7 @@ class DeliveryRulesIT extends CommentChecks {
         .complete(minutesAgo(2), "failure");
     shipped("deployment-failed", "incident", "workflow-failing");
     for (int reading = 0; reading < 2; reading++) {
-      views.insert(org, webhooks);
+      receive(org, webhooks);
       updateFacts();
       assertThat(run("slack")).isEmpty();
       assertThat(table.rows("resolves, split_part(text, ':', 1)"))
@@ -47,7 +47,7 @@ class DeliveryRulesIT extends CommentChecks {
 
   @Test
   void aDeployingWorkflowIsReportedWhenItFailsHoweverLongItHasWaited() throws Exception {
-    views.run(
+    database.run(
         """
         INSERT INTO catalogs SELECT '%s', '{"deployments": [{"by": "workflow", "name": "Deploy"}]}', 1
         """
@@ -60,7 +60,7 @@ class DeliveryRulesIT extends CommentChecks {
     shop.workflowRun(ada, minutesAgo(8), "Deploy", "push", "main")
         .complete(minutesAgo(7), "success");
     shipped("deployment-failed");
-    views.insert(org, webhooks);
+    receive(org, webhooks);
     updateFacts();
     assertThat(run("slack")).isEmpty();
     assertThat(table.rows("extract(epoch FROM caused_at)::bigint"))
@@ -78,7 +78,7 @@ class DeliveryRulesIT extends CommentChecks {
               () -> incident.reopen(ada, minutesAgo(10)),
               () -> incident.close(ada, now))) {
         step.run();
-        views.insert(org, webhooks);
+        receive(org, webhooks);
         updateFacts();
         runner.runOnce();
         assertThat(runner.statuses())

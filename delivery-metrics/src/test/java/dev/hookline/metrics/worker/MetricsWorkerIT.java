@@ -1,21 +1,20 @@
 package dev.hookline.metrics.worker;
 
 import static dev.hookline.clients.JsonObjects.object;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 import static org.awaitility.Awaitility.await;
 
-import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
 import dev.hookline.clients.Http;
 import dev.hookline.config.ConnectionStore;
 import dev.hookline.config.Secret;
 import dev.hookline.factstore.FactStore;
-import dev.hookline.importer.ImportTables;
 import dev.hookline.importer.Importer;
+import dev.hookline.importer.StoringGateway;
 import dev.hookline.importer.fake.FakeHistoryServer;
 import dev.hookline.provider.HubSignature;
-import dev.hookline.reconciler.EventTables;
+import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.simulator.organisation.SimulatedOrganisation;
 import dev.hookline.simulator.organisation.SimulatedRepository;
 import dev.hookline.simulator.organisation.User;
@@ -23,9 +22,7 @@ import dev.hookline.simulator.organisation.Webhook;
 import dev.hookline.worker.ApiConnection;
 import dev.hookline.worker.Worker;
 import dev.hookline.worker.WorkerFixture;
-import java.io.IOException;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -55,16 +52,15 @@ class MetricsWorkerIT extends WorkerFixture {
                       .body()
                       .contains("task facts is failing"));
 
-      try (ImportTables tables = new ImportTables(SERVERS.clickHouse(), "late")) {
-        tables.lines(
-            "INSERT INTO issues (org, source, repo_id, id, title) VALUES ('acme', 'github', 7, 1, 'new')");
+      MigratedDatabase database = MigratedDatabase.empty(SERVERS.clickHouse(), "late");
+      database.run(
+          "INSERT INTO issues (org, source, repo_id, id, title) VALUES ('acme', 'github', 7, 1, 'new')");
 
-        await()
-            .atMost(TIMEOUT)
-            .until(() -> tables.lines("SELECT title FROM v_issues"), List.of("new")::equals);
-        assertThat(Http.get(address.resolve("/metrics"), TIMEOUT).body())
-            .contains("hookline_worker_failed_scopes 0");
-      }
+      await()
+          .atMost(TIMEOUT)
+          .until(() -> database.lines("SELECT title FROM v_issues"), List.of("new")::equals);
+      assertThat(Http.get(address.resolve("/metrics"), TIMEOUT).body())
+          .contains("hookline_worker_failed_scopes 0");
     }
   }
 
@@ -104,82 +100,85 @@ class MetricsWorkerIT extends WorkerFixture {
     SimulatedOrganisation acme = new SimulatedOrganisation("acme", 1, api::apply);
     var shop = acme.repository("shop");
     shop.issue(acme.user("ada"), api.now().minus(Duration.ofHours(5)), "First");
-    try (ImportTables tables = new ImportTables(SERVERS.clickHouse(), "scheduled")) {
-      // A single past webhook must not make the import skip the last days.
-      Webhook ping = new Webhook("github", "ping", "old", api.now(), new byte[] {'{', '}'});
-      tables.add(EventTables.delivery("acme", ping), Instant.now().minus(Duration.ofDays(9)));
-      Importer importer =
-          new Importer(
-              "acme",
-              tables.writer,
-              event -> tables.add(event, Instant.now()),
-              journals.file(key, "journal"),
-              line -> {},
-              line -> {});
-      List<List<String>> titles = new ArrayList<>();
-      for (int minutes : List.of(1, 30, 62, 64)) {
-        Clock clock = Clock.offset(Clock.systemUTC(), Duration.ofMinutes(minutes));
-        ApiConnection connection = ApiConnection.ofFile(store, key).orElseThrow();
-        new ImportTask(
-                connection,
-                journals,
-                importer,
-                gitlab -> fail("GitHub has no such step"),
-                tables::flush,
-                Duration.ofHours(1),
-                clock)
-            .runOnce();
-        titles.add(
-            tables.lines(
-                "SELECT DISTINCT substringIndex(title, ' ', 1) AS word FROM issues ORDER BY word"));
-        if (minutes == 1) {
-          shop.issue(acme.user("ada"), api.now(), "Second");
-          api.sleep(Duration.ofHours(1));
-        } else if (minutes == 62) { // A new token shows an old issue.
-          shop.issue(acme.user("ada"), api.now().minus(Duration.ofDays(5)), "Third");
-          Files.setLastModifiedTime(store.file(key, "yaml"), FileTime.from(clock.instant()));
-        }
+    MigratedDatabase database = MigratedDatabase.empty(SERVERS.clickHouse());
+    // A single past webhook must not make the import skip the last days.
+    Webhook ping = new Webhook("github", "ping", "old", api.now(), new byte[] {'{', '}'});
+    database.events().add("acme", ping, Instant.now().minus(Duration.ofDays(9)));
+    Importer importer =
+        new Importer(
+            "acme",
+            database.writer(),
+            event -> database.events().add(event, Instant.now()),
+            journals.file(key, "journal"),
+            line -> {},
+            line -> {});
+    List<List<String>> titles = new ArrayList<>();
+    for (int minutes : List.of(1, 30, 62, 64)) {
+      Clock clock = Clock.offset(Clock.systemUTC(), Duration.ofMinutes(minutes));
+      ApiConnection connection = ApiConnection.ofFile(store, key).orElseThrow();
+      new ImportTask(
+              connection,
+              journals,
+              importer,
+              gitlab -> fail("GitHub has no such step"),
+              database.events()::flush,
+              Duration.ofHours(1),
+              clock)
+          .runOnce();
+      titles.add(
+          database.lines(
+              "SELECT DISTINCT substringIndex(title, ' ', 1) AS word FROM issues ORDER BY word"));
+      if (minutes == 1) {
+        shop.issue(acme.user("ada"), api.now(), "Second");
+        api.sleep(Duration.ofHours(1));
+      } else if (minutes == 62) { // A new token shows an old issue.
+        shop.issue(acme.user("ada"), api.now().minus(Duration.ofDays(5)), "Third");
+        Files.setLastModifiedTime(store.file(key, "yaml"), FileTime.from(clock.instant()));
       }
-
-      assertThat(titles)
-          .containsExactly(
-              List.of("First"),
-              List.of("First"),
-              List.of("First", "Second"),
-              List.of("First", "Second", "Third"));
     }
+
+    assertThat(titles)
+        .containsExactly(
+            List.of("First"),
+            List.of("First"),
+            List.of("First", "Second"),
+            List.of("First", "Second", "Third"));
   }
 
   @Test
   @SuppressWarnings("try")
   void aGuessBecomesAFactWithAConnection(@TempDir Path directory) throws Exception {
-    String database = "parents";
     String links = "SELECT DISTINCT link_method FROM v_changes WHERE counted";
-    HttpServer gateway =
-        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    try (ImportTables tables = new ImportTables(SERVERS.clickHouse(), database)) {
-      receiveAllButOnePush(tables);
-      FactStore.updateAll(tables.writer);
-      assertThat(tables.lines(links)).contains("time");
-      gateway.createContext("/", exchange -> store(exchange, tables));
-      gateway.start();
+    MigratedDatabase database = MigratedDatabase.empty(SERVERS.clickHouse());
+    try (StoringGateway gateway = new StoringGateway(database.writer())) {
+      receiveAllButOnePush(database);
+      FactStore.updateAll(database.writer());
+      assertThat(database.lines(links)).contains("time");
+
       connect(new ConnectionStore(directory.resolve("connections")), api.url(), "");
       String settings =
           """
           connections: connections
-          imports: {gateway: "http://127.0.0.1:%d"}
+          imports: {gateway: "%s"}
           """
-              .formatted(gateway.getAddress().getPort());
+              .formatted(gateway.address());
 
-      try (Worker worker = start(directory, database, settings)) {
-        await().atMost(TIMEOUT).until(() -> tables.writer.text(links, "TSV"), "commit\n"::equals);
+      try (Worker worker = start(directory, database.name(), settings)) {
+        await()
+            .atMost(TIMEOUT)
+            .until(() -> database.writer().text(links, "TSV"), "commit\n"::equals);
       }
-    } finally {
-      gateway.stop(0);
+      assertThat(gateway.requests)
+          .isNotEmpty()
+          .allSatisfy(
+              request ->
+                  assertThat(request.headers().getFirst("X-Hub-Signature-256"))
+                      .isEqualTo(
+                          HubSignature.sign(request.body().getBytes(UTF_8), new Secret("s"))));
     }
   }
 
-  private void receiveAllButOnePush(ImportTables tables) {
+  private void receiveAllButOnePush(MigratedDatabase database) {
     List<Webhook> webhooks = new ArrayList<>();
     SimulatedOrganisation acme = new SimulatedOrganisation("acme", 1, webhooks::add);
     SimulatedRepository shop = acme.repository("shop");
@@ -195,27 +194,7 @@ class MetricsWorkerIT extends WorkerFixture {
     webhooks.forEach(api::apply);
     webhooks.remove(
         webhooks.stream().filter(webhook -> webhook.eventType().equals("push")).toList().get(2));
-    webhooks.forEach(webhook -> tables.add(EventTables.delivery("acme", webhook), webhook.at()));
-    tables.flush();
-  }
-
-  /** Stores a delivery in the tables, in place of the gateway and the job. */
-  private static void store(HttpExchange exchange, ImportTables tables) throws IOException {
-    try (exchange) {
-      var headers = exchange.getRequestHeaders();
-      byte[] body = exchange.getRequestBody().readAllBytes();
-      assertThat(headers.getFirst("X-Hub-Signature-256"))
-          .isEqualTo(HubSignature.sign(body, new Secret("s")));
-      Webhook event =
-          new Webhook(
-              "github",
-              headers.getFirst("X-GitHub-Event"),
-              headers.getFirst("X-GitHub-Delivery"),
-              Instant.now(),
-              body);
-      tables.add(EventTables.delivery("acme", event), event.at());
-      tables.flush();
-      exchange.sendResponseHeaders(202, -1);
-    }
+    webhooks.forEach(webhook -> database.events().add("acme", webhook, webhook.at()));
+    database.events().flush();
   }
 }

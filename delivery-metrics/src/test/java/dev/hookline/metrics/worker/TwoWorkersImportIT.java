@@ -8,17 +8,17 @@ import dev.hookline.config.ConnectionStore;
 import dev.hookline.config.Secret;
 import dev.hookline.config.Settings;
 import dev.hookline.importer.ImportCheckpoint;
-import dev.hookline.importer.ImportTables;
 import dev.hookline.importer.Importer;
 import dev.hookline.importer.fake.FakeHistoryServer;
 import dev.hookline.importer.fake.GitLabProjects;
 import dev.hookline.importer.fake.GitLabWebhooks;
-import dev.hookline.reconciler.EventTables;
 import dev.hookline.reconciler.GitLabReconciler;
 import dev.hookline.reconciler.api.ApiConfig;
 import dev.hookline.reconciler.api.GitLabApi;
 import dev.hookline.reconciler.fake.FakeApiServer;
 import dev.hookline.reconciler.fake.GitLabHooks;
+import dev.hookline.schema.EventLoader;
+import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.simulator.organisation.SimulatedOrganisation;
 import dev.hookline.simulator.organisation.Webhook;
 import dev.hookline.standalone.servers.ServerType;
@@ -59,8 +59,7 @@ class TwoWorkersImportIT {
 
   @AutoClose private final GitLabHooks hooks = new GitLabHooks(server);
 
-  @AutoClose
-  private final ImportTables tables = new ImportTables(SERVERS.clickHouse(), "scheduled");
+  private final MigratedDatabase database = MigratedDatabase.empty(SERVERS.clickHouse());
 
   @TempDir private Path directory;
   private ApiConfig.GitLab config;
@@ -76,7 +75,7 @@ class TwoWorkersImportIT {
     acme.repository("shop").issue(acme.user("ada"), server.now(), "Bug");
     for (GitLabWebhooks.Event event : GitLabWebhooks.of(history)) {
       projects.apply(event);
-      hooks.log("groups/acme/hooks/7", EventTables.delivery("acme", event.webhook()), "503");
+      hooks.log("groups/acme/hooks/7", EventLoader.delivery("acme", event.webhook()), "503");
     }
     server.sleep(Duration.ofHours(1));
     config =
@@ -93,7 +92,8 @@ class TwoWorkersImportIT {
           return store(delivery);
         };
 
-    assertThat(reconciler(api(), pausedGateway).run(List.of(), tables::flush).redelivered())
+    assertThat(
+            reconciler(api(), pausedGateway).run(List.of(), database.events()::flush).redelivered())
         .isOne();
     assertThat(issueEvents()).hasSize(1);
   }
@@ -103,7 +103,7 @@ class TwoWorkersImportIT {
     List<OutgoingDelivery> late = new ArrayList<>();
     importTask(late::add).runOnce();
 
-    reconciler(api(), this::store).run(List.of(), tables::flush);
+    reconciler(api(), this::store).run(List.of(), database.events()::flush);
     late.forEach(this::store);
 
     assertThat(issueEvents()).hasSize(1);
@@ -127,13 +127,13 @@ class TwoWorkersImportIT {
         journals,
         new Importer(
             "acme",
-            tables.writer,
+            database.writer(),
             importedEvents,
             journals.file(KEY, "journal"),
             line -> {},
             line -> {}),
         api -> reconciler(api, this::store),
-        tables::flush,
+        database.events()::flush,
         Duration.ofHours(1),
         Clock.systemUTC());
   }
@@ -143,17 +143,17 @@ class TwoWorkersImportIT {
   }
 
   private GitLabReconciler reconciler(GitLabApi api, Predicate<OutgoingDelivery> gateway) {
-    return new GitLabReconciler(api, "acme", tables.writer, gateway);
+    return new GitLabReconciler(api, "acme", database.writer(), gateway);
   }
 
   private boolean store(OutgoingDelivery delivery) {
-    tables.add(delivery, Instant.now());
+    database.events().add(delivery, Instant.now());
     return true;
   }
 
   /** Returns the distinct ids of the issue events, because the job would keep one event per id. */
   private List<String> issueEvents() {
-    return tables.lines(
+    return database.lines(
         "SELECT DISTINCT event_id FROM normalized_events WHERE event_type = 'issue'");
   }
 }

@@ -44,7 +44,7 @@ class WaitingDeliveryRulesIT extends DeliveryRuleFixture {
   @Override
   protected String detail(RuleRunner runner, int checkpointsPerRun) throws InterruptedException {
     currentOrg.ifPresent(
-        name -> views.run("INSERT INTO fact_progress SELECT '" + name + "', now64(3)"));
+        name -> database.run("INSERT INTO fact_progress SELECT '" + name + "', now64(3)"));
     return super.detail(runner, checkpointsPerRun);
   }
 
@@ -53,7 +53,7 @@ class WaitingDeliveryRulesIT extends DeliveryRuleFixture {
     shipped("incident");
     rule("mine", VALID);
     shop.issue(ada, minutesAgo(30), "Bug", "incident");
-    views.insert(org, webhooks);
+    receive(org, webhooks);
     updateFacts();
     // Two half-finished updates: the mark that a killed writer leaves, and a row that a paused
     // writer inserts after another writer has finished.
@@ -62,7 +62,7 @@ class WaitingDeliveryRulesIT extends DeliveryRuleFixture {
             "INSERT INTO fact_scopes (org, scope, state, version) VALUES ('%s', 'x', 'writing', 1)",
             "INSERT INTO fact_incidents (org, scope, issue_key, opened_at, version) VALUES ('%s', 'x', 'stale', now(), 1)")) {
       table.database.update("DELETE FROM outbox");
-      views.run(half.formatted(org));
+      database.run(half.formatted(org));
       try (RuleRunner runner = runner("slack")) {
         runner.runOnce();
         assertThat(runner.statuses().get(0).detail()).contains("has not finished an update");
@@ -84,16 +84,16 @@ class WaitingDeliveryRulesIT extends DeliveryRuleFixture {
         shop.pullRequest(ada, opened, "one", shop.commit(ada, opened, "a"));
     shop.pullRequest(ada, opened, "two", shop.commit(ada, opened, "b"));
     shop.pullRequest(ada, minutesAgo(47 * 60), "young", shop.commit(ada, opened, "c"));
-    views.insert(org, webhooks);
+    receive(org, webhooks);
     // Two more organisations never received the review. The reconciler of one knows that it is
     // missing, and that of the other is behind.
-    views.insert("missing", webhooks);
-    views.insert("unchecked", webhooks);
-    views.run(
+    receive("missing", webhooks);
+    receive("unchecked", webhooks);
+    database.run(
         "INSERT INTO hook_checks (org, checked_until) VALUES ('missing', now()), ('unchecked', now() - INTERVAL 3 DAY), ('"
             + org
             + "', now())");
-    views.run(
+    database.run(
         "INSERT INTO missed_deliveries (org, event_id, step, delivered_at) SELECT 'missing', 'review', 'found', now()");
     updateFacts();
     reviewed.review(acme.user("bob"), opened.plusSeconds(3600), "approved");
@@ -116,18 +116,18 @@ class WaitingDeliveryRulesIT extends DeliveryRuleFixture {
                   new TopicPartition(Topics.WEBHOOK_EVENTS, 0), new OffsetAndMetadata(offset + 1)))
           .all()
           .get();
-      views.insert(org, webhooks);
+      receive(org, webhooks);
       awaitDetail(runner, 1, "for the worker to update the facts of ");
       String scope =
           "INSERT INTO fact_scopes (org, scope, state, version) VALUES ('" + org + "', 'x', ";
-      views.run(scope + "'failed', 1)");
+      database.run(scope + "'failed', 1)");
       currentOrg = Optional.of(FactProgress.ALL);
       eventually(
           () -> assertThat(detail(runner, 1)).matches("for .* (missing|unchecked|" + org + ")"));
       assertThat(table.rows("text")).isEmpty();
       // The facts of the other organisations stay behind, and must not delay this one.
       updateFacts();
-      views.run("TRUNCATE TABLE fact_progress");
+      database.run("TRUNCATE TABLE fact_progress");
       currentOrg = Optional.of(org);
       awaitRun(runner);
     }
@@ -144,8 +144,8 @@ class WaitingDeliveryRulesIT extends DeliveryRuleFixture {
       Instant at = inBerlin(ready);
       shop.pullRequest(ada, at, "b" + at.getEpochSecond(), shop.commit(ada, at, "a"));
     }
-    views.insert(org, webhooks);
-    views.run(
+    receive(org, webhooks);
+    database.run(
         "INSERT INTO catalogs (org, document, version) SELECT '%s', '{\"timezone\": \"Europe/Berlin\"}', 1"
             .formatted(org));
     updateFacts();

@@ -35,9 +35,15 @@ public final class EventDatabase {
 
   /** Inserts events and their objects, as one block for each table. */
   public void insert(List<NormalizedEvent> events) {
-    EventLoader rows = new EventLoader();
+    EventLoader rows =
+        new EventLoader(
+            new ClickHouseClient(
+                URI.create(server.httpUrl()),
+                EmbeddedClickHouse.WRITER,
+                server.writerPassword(),
+                name));
     events.forEach(rows::add);
-    rows.flush(sql -> ask(EmbeddedClickHouse.WRITER, server.writerPassword(), "", sql));
+    rows.flush();
   }
 
   /** Inserts rows of JSON into a table, as one block. */

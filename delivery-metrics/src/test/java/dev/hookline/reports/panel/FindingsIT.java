@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.factstore.FactStore;
 import dev.hookline.findings.FindingStore;
 import dev.hookline.panels.PeopleVisibility;
 import dev.hookline.reports.setup.AssumptionList;
 import dev.hookline.reports.setup.Assumptions;
 import dev.hookline.reports.setup.CatalogDocument;
-import dev.hookline.reports.testing.SimulatedDatabase;
+import dev.hookline.reports.testing.CatalogRows;
+import dev.hookline.schema.EventLoader;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.simulator.acme.AcmeHistory;
 import dev.hookline.simulator.organisation.Webhook;
@@ -56,9 +58,7 @@ class FindingsIT {
   @Test
   void theDemoHasItsStoryAndNothingElseOnEachDayOfTheWeek() {
     Path catalog = Checkout.root().resolve("delivery-metrics/src/main/resources/demo-catalog.yaml");
-    SimulatedDatabase database =
-        new SimulatedDatabase(client)
-            .applyCatalog("acme", CatalogDocument.load(catalog).json().toString());
+    CatalogRows.insert(client, "acme", CatalogDocument.load(catalog).json().toString());
     List<Webhook> webhooks =
         new AcmeHistory(LocalDate.parse("2026-12-21")).until(MONDAY.plus(Duration.ofDays(7)));
     Instant sentUntil = Instant.MIN;
@@ -66,10 +66,11 @@ class FindingsIT {
     for (int day : List.of(0, 3, 6)) {
       Instant from = sentUntil;
       Instant now = MONDAY.plus(Duration.ofDays(day));
-      database
-          .add(
+      new EventLoader(client)
+          .addAll(
               "acme", webhooks.stream().filter(w -> !w.at().isBefore(from) && w.at().isBefore(now)))
-          .computeFacts();
+          .flush();
+      FactStore.updateAll(client);
       sentUntil = now;
 
       // The main reviewer of payments leaves on Friday, 9 October.

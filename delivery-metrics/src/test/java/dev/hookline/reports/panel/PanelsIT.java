@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.contract.EventIdentity;
+import dev.hookline.factstore.FactStore;
 import dev.hookline.panels.Cell;
 import dev.hookline.panels.Panel;
 import dev.hookline.panels.PeopleVisibility;
 import dev.hookline.panels.ResultTable;
-import dev.hookline.reports.testing.SimulatedDatabase;
+import dev.hookline.reports.testing.CatalogRows;
+import dev.hookline.schema.EventLoader;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.simulator.acme.OrganisationHistory;
 import dev.hookline.standalone.servers.ServerType;
@@ -119,12 +122,17 @@ class PanelsIT {
   @BeforeAll
   static void insert() {
     client = MigratedDatabase.empty(SERVERS.clickHouse()).writer();
-    new SimulatedDatabase(client)
-        .add(
+    new EventLoader(client)
+        .addAll(
             "acme", new OrganisationHistory(1, END).span(Duration.ofDays(70)).size(6, 2).webhooks())
-        .applyCatalog("acme", SimulatedDatabase.CATALOG)
-        .reportDeployment("calm", END.minusSeconds(3_600))
-        .computeFacts();
+        .add(
+            new EventIdentity("calm", "api", "1"),
+            "deployment",
+            "{\"id\": \"1\", \"service\": \"orders\"}",
+            END.minusSeconds(3_600))
+        .flush();
+    CatalogRows.insert(client, "acme", CatalogRows.SIMULATED);
+    FactStore.updateAll(client);
     Stream.of(DEPLOYMENTS, CHANGES, UNDEPLOYED, BUGS, JOBS, QUEUE, FINDINGS)
         .forEach(sql -> client.text(sql, "TSV"));
     reader = new PanelReader(client, PeopleVisibility.HIDDEN);

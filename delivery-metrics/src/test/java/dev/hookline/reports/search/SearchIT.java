@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.factstore.FactStore;
 import dev.hookline.panels.EventLog;
 import dev.hookline.panels.PeopleVisibility;
 import dev.hookline.panels.TimeRange;
-import dev.hookline.reports.testing.SimulatedDatabase;
 import dev.hookline.reports.trace.LongestWait;
 import dev.hookline.reports.trace.TraceReader;
 import dev.hookline.schema.MigratedDatabase;
@@ -60,7 +60,8 @@ class SearchIT {
   @BeforeAll
   static void insertEvents() {
     database = MigratedDatabase.empty(SERVERS.clickHouse());
-    new SimulatedDatabase(database.writer()).add("acme", HISTORY.webhooks.stream()).computeFacts();
+    database.events().addAll("acme", HISTORY.webhooks.stream()).flush();
+    FactStore.updateAll(database.writer());
     analyst = database.analyst();
     DELIVERIES.forEach(insert -> database.writer().text(insert, "TSV"));
   }

@@ -17,7 +17,7 @@ import dev.hookline.reports.panel.PanelFilter;
 import dev.hookline.reports.panel.PanelReader;
 import dev.hookline.reports.panel.Panels;
 import dev.hookline.reports.panel.WarningReader.Warning;
-import dev.hookline.reports.testing.SimulatedDatabase;
+import dev.hookline.reports.testing.CatalogRows;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.testsupport.junit.ServersExtension;
@@ -273,7 +273,7 @@ class AssumptionsIT {
         YAML.readerForUpdating(edited).readValue(word.edits().get(0).yaml());
       }
     }
-    new SimulatedDatabase(database.writer()).applyCatalog("k8s", edited.toString());
+    CatalogRows.insert(database.writer(), "k8s", edited.toString());
     FactStore.updateAll(database.writer());
 
     assertThat(database.analyst().text(failed, "TSV").lines()).containsExactly("3", "4");
@@ -307,7 +307,7 @@ class AssumptionsIT {
     Map<String, Object> values =
         Map.of("org", org, "accounts", accounts, "start", start, "length", length);
     database.writer().execute(Sql.of(insert).bindAll(values));
-    new SimulatedDatabase(database.writer()).applyCatalog(org, "{\"timezone\": \"Asia/Kolkata\"}");
+    CatalogRows.insert(database.writer(), org, "{\"timezone\": \"Asia/Kolkata\"}");
     PanelFilter filter = PanelFilter.of(org, Instant.parse("2026-01-01T00:00:00Z"), NOW);
 
     assertThat(words(Assumptions.read(database.analyst(), filter, PeopleVisibility.HIDDEN)))

@@ -58,7 +58,7 @@ class GuessAssumptionsIT {
       }
     }
     Path file = Checkout.root().resolve(FLUX_CASE);
-    EventLoader events = new EventLoader();
+    EventLoader events = database.events();
     int id = 0;
     for (JsonNode delivery : YAML.readTree(file.toFile()).path("deliveries")) {
       EventIdentity identity =
@@ -66,7 +66,7 @@ class GuessAssumptionsIT {
       byte[] body = delivery.path("body").toString().getBytes(UTF_8);
       events.add(Bodies.normalize(identity, delivery.path("event").asText(), body, NOW));
     }
-    events.flush(sql -> database.writer().text(sql, "TSV"));
+    events.flush();
     FactStore.updateAll(database.writer());
   }
 

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.simulator.organisation.JiraIssue;
 import dev.hookline.simulator.organisation.JiraProject;
 import dev.hookline.simulator.organisation.JiraProject.Parent;
@@ -53,13 +54,14 @@ public final class TraceHistory {
   private TraceHistory() {}
 
   /** Adds the events and the catalog as the organisation {@link #ORG}. */
-  public static SimulatedDatabase addTo(SimulatedDatabase database) {
+  public static void addTo(MigratedDatabase database) {
     TraceHistory history = new TraceHistory();
     history.addSlowReview();
     history.addRevert();
     history.addUnfinished();
     history.addHostile();
-    return database.add(ORG, history.webhooks.stream()).applyCatalog(ORG, CATALOG);
+    database.events().addAll(ORG, history.webhooks.stream()).flush();
+    CatalogRows.insert(database.writer(), ORG, CATALOG);
   }
 
   /** Returns the key of a pull request of acme/shop. */

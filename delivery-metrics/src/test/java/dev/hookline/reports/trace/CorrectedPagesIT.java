@@ -5,10 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.factstore.FactStore;
 import dev.hookline.panels.PeopleVisibility;
 import dev.hookline.reports.correction.CorrectionCheck;
 import dev.hookline.reports.setup.CatalogDocument;
-import dev.hookline.reports.testing.SimulatedDatabase;
+import dev.hookline.reports.testing.CatalogRows;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.simulator.organisation.Webhook;
 import dev.hookline.standalone.servers.ServerType;
@@ -47,10 +48,9 @@ class CorrectedPagesIT {
             report("deployment", "3", "cart", "at"),
             report("incident", "OPS-7", "cart", "opened_at"),
             report("incident", "down", "web", "opened_at"));
-    new SimulatedDatabase(database.writer())
-        .add("acme", reports)
-        .applyCatalog("acme", CATALOG)
-        .computeFacts();
+    database.events().addAll("acme", reports).flush();
+    CatalogRows.insert(database.writer(), "acme", CATALOG);
+    FactStore.updateAll(database.writer());
     ClickHouseClient analyst = database.analyst();
     TraceReader reader =
         new TraceReader(analyst, "acme", PeopleVisibility.VISIBLE, ZoneOffset.UTC, Instant.now());

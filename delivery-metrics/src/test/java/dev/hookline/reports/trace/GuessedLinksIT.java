@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.factstore.FactStore;
 import dev.hookline.panels.PeopleVisibility;
 import dev.hookline.reports.panel.ExplanationResult;
 import dev.hookline.reports.panel.NameLookup;
@@ -12,7 +13,7 @@ import dev.hookline.reports.panel.PanelReader;
 import dev.hookline.reports.panel.Panels;
 import dev.hookline.reports.search.Search;
 import dev.hookline.reports.search.SearchResult;
-import dev.hookline.reports.testing.SimulatedDatabase;
+import dev.hookline.reports.testing.CatalogRows;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.simulator.organisation.SimulatedOrganisation;
 import dev.hookline.simulator.organisation.SimulatedPullRequest.MergeMethod;
@@ -61,11 +62,13 @@ class GuessedLinksIT {
     webhooks.add(report("cart", hoursAgo(3), ", \"commit\": \"" + shop.head() + "\""));
     webhooks.add(report("web", hoursAgo(2), ""));
     MigratedDatabase database = MigratedDatabase.empty(SERVERS.clickHouse());
-    new SimulatedDatabase(database.writer())
-        .add("lossy", withoutTheEventOfAMerge().stream())
-        .add("acme", webhooks.stream())
-        .applyCatalog("acme", CATALOG)
-        .computeFacts();
+    database
+        .events()
+        .addAll("lossy", withoutTheEventOfAMerge().stream())
+        .addAll("acme", webhooks.stream())
+        .flush();
+    CatalogRows.insert(database.writer(), "acme", CATALOG);
+    FactStore.updateAll(database.writer());
     analyst = database.analyst();
     reader = new TraceReader(analyst, "acme", PeopleVisibility.VISIBLE, ZoneOffset.UTC, now);
     change = Search.find(analyst, "acme", "Round", ZoneOffset.UTC, now).changes().get(0);

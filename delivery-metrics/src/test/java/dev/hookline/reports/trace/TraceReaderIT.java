@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.hookline.clients.Numbers;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.facts.catalog.Catalog;
+import dev.hookline.factstore.FactStore;
 import dev.hookline.panels.PeopleVisibility;
 import dev.hookline.reports.correction.CorrectionCheck;
 import dev.hookline.reports.panel.NameLookup;
@@ -16,7 +17,6 @@ import dev.hookline.reports.panel.Panels;
 import dev.hookline.reports.search.Search;
 import dev.hookline.reports.search.SearchResult;
 import dev.hookline.reports.setup.CatalogDocument;
-import dev.hookline.reports.testing.SimulatedDatabase;
 import dev.hookline.reports.testing.TraceHistory;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.simulator.organisation.Webhook;
@@ -56,9 +56,9 @@ class TraceReaderIT {
   static void insertAndRead() {
     now = Instant.now();
     MigratedDatabase database = MigratedDatabase.empty(SERVERS.clickHouse());
-    TraceHistory.addTo(new SimulatedDatabase(database.writer()))
-        .add("undone", rollback())
-        .computeFacts();
+    TraceHistory.addTo(database);
+    database.events().addAll("undone", rollback()).flush();
+    FactStore.updateAll(database.writer());
     analyst = database.analyst();
     reader = reader(TraceHistory.ORG, PeopleVisibility.VISIBLE);
     pages =

@@ -3,10 +3,10 @@ package dev.hookline.reports.trace;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.factstore.FactStore;
 import dev.hookline.panels.PeopleVisibility;
 import dev.hookline.reports.search.Search;
 import dev.hookline.reports.search.SearchResult;
-import dev.hookline.reports.testing.SimulatedDatabase;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.simulator.organisation.SimulatedOrganisation;
 import dev.hookline.simulator.organisation.SimulatedRepository;
@@ -37,7 +37,8 @@ class UnseenReviewsIT {
     webhooks.clear();
     shop.push(author, now, "fix", shop.commit(author, now, "a"));
     MigratedDatabase database = MigratedDatabase.empty(SERVERS.clickHouse());
-    new SimulatedDatabase(database.writer()).add("acme", webhooks.stream()).computeFacts();
+    database.events().addAll("acme", webhooks.stream()).flush();
+    FactStore.updateAll(database.writer());
     ClickHouseClient analyst = database.analyst();
 
     SearchResult.Change change =

@@ -3,8 +3,9 @@ package dev.hookline.jobs.bootstrap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.config.Settings;
-import dev.hookline.jobs.ClickHouseTables;
 import dev.hookline.jobs.JobConfig;
+import dev.hookline.schema.MigratedDatabase;
+import dev.hookline.schema.MigrationSettings;
 import dev.hookline.standalone.servers.Password;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.testsupport.junit.ServersExtension;
@@ -22,7 +23,7 @@ class ClickHouseStateIT {
   /** By default the state TTL is 15 days, and an hourly window accepts events for 4 days. */
   @Test
   void loadsTheIdentitiesAndHoursThatARecordInKafkaCanStillBelongTo() throws Exception {
-    ClickHouseTables.migrateAndTruncate(STACK.clickHouse())
+    MigratedDatabase.empty(STACK.clickHouse(), MigrationSettings.DEFAULT_DATABASE)
         .lines(
             """
             INSERT INTO normalized_events

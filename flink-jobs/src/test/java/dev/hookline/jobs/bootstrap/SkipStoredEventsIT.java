@@ -5,11 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hookline.config.Settings;
-import dev.hookline.jobs.ClickHouseTables;
 import dev.hookline.jobs.JobConfig;
 import dev.hookline.jobs.TestEvent;
 import dev.hookline.jobs.rows.EncodedEvent;
 import dev.hookline.provider.NormalizedEvent.Receipt;
+import dev.hookline.schema.MigratedDatabase;
+import dev.hookline.schema.MigrationSettings;
 import dev.hookline.standalone.servers.Password;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.testsupport.junit.ServersExtension;
@@ -25,11 +26,11 @@ class SkipStoredEventsIT {
 
   private static final Receipt ORIGIN = event("any", 0).receipt();
 
-  private ClickHouseTables tables;
+  private MigratedDatabase database;
 
   @BeforeEach
   void truncate() {
-    tables = ClickHouseTables.migrateAndTruncate(STACK.clickHouse());
+    database = MigratedDatabase.empty(STACK.clickHouse(), MigrationSettings.DEFAULT_DATABASE);
   }
 
   @Test
@@ -87,7 +88,7 @@ class SkipStoredEventsIT {
   }
 
   private void store(String id, int offset, String topicId, int partition) {
-    tables.lines(
+    database.run(
         """
         INSERT INTO normalized_events (org, source, event_id, topic_id, kafka_partition, kafka_offset)
         VALUES ('acme', 'github', '%s', '%s', %d, %d)"""

@@ -6,16 +6,13 @@ import static org.awaitility.Awaitility.await;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.config.Settings;
-import dev.hookline.schema.MigrationSettings;
-import dev.hookline.schema.Migrator;
-import dev.hookline.standalone.servers.DataDirectory;
+import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.standalone.servers.FileTree;
 import dev.hookline.standalone.servers.Password;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import dev.hookline.tables.typed.OrdersTable;
 import dev.hookline.testsupport.proxy.ClickHouseProxy;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -41,6 +38,7 @@ class BackupIT {
   private static final Duration DAY = Duration.ofDays(1);
 
   @TempDir static Path home;
+  private static MigratedDatabase database;
   private static EmbeddedClickHouse server;
   private static ClickHouseClient writer;
 
@@ -49,22 +47,9 @@ class BackupIT {
 
   @BeforeAll
   static void start() {
-    DataDirectory stack = new DataDirectory(home);
-    server = EmbeddedClickHouse.start(stack, 0, stack.backups().toString(), /* sync= */ true);
-    migrate();
-  }
-
-  private static void migrate() {
-    URI url = URI.create(server.httpUrl());
-    new Migrator(
-            MigrationSettings.of(
-                url,
-                MigrationSettings.MIGRATION,
-                server.passwordOf(Password.MIGRATION),
-                server.analystPassword()))
-        .migrate();
-    writer =
-        new ClickHouseClient(url, EmbeddedClickHouse.WRITER, server.writerPassword(), "hookline");
+    database = MigratedDatabase.withRealGrants(home, /* sync= */ true);
+    server = database.server();
+    writer = database.writer();
   }
 
   @AfterAll
@@ -244,8 +229,7 @@ class BackupIT {
           });
       BackupService paused =
           new BackupService(
-              new ClickHouseClient(
-                  proxy.address(), EmbeddedClickHouse.WRITER, server.writerPassword(), "hookline"),
+              database.as(Password.WRITER, proxy.address()),
               Settings.of(BackupConfig.class, Map.of("to", folder.toString())));
 
       assertThatThrownBy(() -> paused.createIfDue(DAY)).hasMessageContaining("with the same ID");
@@ -449,14 +433,7 @@ class BackupIT {
 
   @Test
   void restoresTypedValuesWhosePayloadsAreGone(@TempDir Path tables) throws IOException {
-    OrdersTable shop =
-        OrdersTable.create(
-            new ClickHouseClient(
-                writer.url(),
-                MigrationSettings.MIGRATION,
-                server.passwordOf(Password.MIGRATION),
-                "hookline"),
-            tables);
+    OrdersTable shop = OrdersTable.create(database.as(Password.MIGRATION), tables);
     shop.store("e1", "{\"cents\": 7}");
     shop.fill();
     shop.expirePayloads();

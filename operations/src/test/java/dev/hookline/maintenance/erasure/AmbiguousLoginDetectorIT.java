@@ -1,13 +1,11 @@
 package dev.hookline.maintenance.erasure;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.contract.EventIdentity;
 import dev.hookline.outbox.OutboxConfig;
-import dev.hookline.provider.Bodies;
 import dev.hookline.schema.EventLoader;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.standalone.servers.ServerType;
@@ -16,7 +14,6 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,14 +38,9 @@ class AmbiguousLoginDetectorIT {
 
   private static final Author ADA = new Author("ada", "Ada Lovelace");
 
-  private final EventLoader events = new EventLoader();
-  private ClickHouseClient writer;
+  private final ClickHouseClient writer = MigratedDatabase.empty(STACK.clickHouse()).writer();
+  private final EventLoader events = new EventLoader(writer);
   private int pushes;
-
-  @BeforeEach
-  void empty() {
-    writer = MigratedDatabase.empty(STACK.clickHouse()).writer();
-  }
 
   @Test
   void erasingAWordLeavesOtherPeoplesDataAlone(@TempDir Path directory) {
@@ -56,7 +48,7 @@ class AmbiguousLoginDetectorIT {
     push("acme", ADA, "Thanks @Kafka", "a.txt");
     push("acme", ADA, "Upgrade Kafka", "libs/kafka/pom.xml");
     push("kafka", ADA, "See https://github.com/kafka/shop", "kafka");
-    events.flush(this::run);
+    events.flush();
     String others =
         """
         SELECT * FROM normalized_events AS e JOIN commits AS c USING event_id
@@ -90,7 +82,7 @@ class AmbiguousLoginDetectorIT {
     push("other", ADA, "Upgrade Corvid Streams, thanks zquill and @octocat", "libs/larch/pom.xml");
     push("other", new Author("zquill", "Zo\\u00eb Quill"), "Write", "a.txt");
     push("acme", ADA, "Signed-off-by: Zo\\u00eb Quill <zq@example.com>", "a.txt");
-    events.flush(this::run);
+    events.flush();
 
     assertThat(List.of("corvid", "larch", "redis", "shop", "zquill", "octocat"))
         .filteredOn(login -> !find(login, List.of()).terms().get(0).isWord())
@@ -113,7 +105,7 @@ class AmbiguousLoginDetectorIT {
     store(
         """
         {"deployer": "zquill", "sender": {"login": "zquill"}}""");
-    events.flush(this::run);
+    events.flush();
 
     assertThat(List.of("zig", "smith", "lee", "ann", "zquill"))
         .filteredOn(login -> find(login, List.of()).terms().get(0).isWord())
@@ -144,7 +136,7 @@ class AmbiguousLoginDetectorIT {
           "{\"author\": {\"name\": \"%s\", \"email\": \"p%d@example.com\"}}"
               .formatted(name, inJson.indexOf(name)));
     }
-    events.flush(this::run);
+    events.flush();
 
     assertThat(nameByJson.values()).allMatch(name -> find(name, List.of()).terms().size() == 2);
   }
@@ -162,7 +154,7 @@ class AmbiguousLoginDetectorIT {
     store(commit.formatted("John Smith", "jsmith", "js"));
     store(commit.formatted("John Smith", "smithy", "smithy"));
     store(commit.formatted("Smithy", "forge7", "forge"));
-    events.flush(this::run);
+    events.flush();
 
     assertThat(find("Zoe Quill", List.of()).terms())
         .map(Term::text)
@@ -197,7 +189,7 @@ class AmbiguousLoginDetectorIT {
 
   private void store(String payload) {
     EventIdentity identity = new EventIdentity("acme", "github", Integer.toString(++pushes));
-    events.add(Bodies.normalize(identity, "star", payload.getBytes(UTF_8), Instant.now()));
+    events.add(identity, "star", payload, Instant.now());
   }
 
   private PersonSearch.Result find(String given, List<String> everywhere) {
@@ -208,7 +200,7 @@ class AmbiguousLoginDetectorIT {
   private void push(String org, Author author, String subject, String path) {
     String body = PUSH.formatted(++pushes, author.login(), org, author.name(), subject, path);
     EventIdentity identity = new EventIdentity(org, "github", Integer.toString(pushes));
-    events.add(Bodies.normalize(identity, "push", body.getBytes(UTF_8), Instant.now()));
+    events.add(identity, "push", body, Instant.now());
   }
 
   private List<String> run(String sql) {

@@ -8,15 +8,12 @@ import dev.hookline.maintenance.backup.Backup;
 import dev.hookline.maintenance.backup.BackupConfig;
 import dev.hookline.maintenance.backup.BackupService;
 import dev.hookline.outbox.OutboxConfig;
-import dev.hookline.schema.MigrationSettings;
-import dev.hookline.schema.Migrator;
-import dev.hookline.standalone.servers.DataDirectory;
-import dev.hookline.standalone.servers.Password;
-import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
+import dev.hookline.schema.MigratedDatabase;
+import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.tables.TableUpdater;
 import dev.hookline.tables.typed.OrdersTable;
+import dev.hookline.testsupport.junit.ServersExtension;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -29,9 +26,8 @@ import java.util.function.BinaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that for random histories of objects, {@code NAME_current} agrees with a map in memory. */
@@ -93,19 +89,10 @@ class CurrentStateIT {
     }
   }
 
-  @TempDir static Path home;
-  @AutoClose private static EmbeddedClickHouse server;
-  private static ClickHouseClient writer;
+  @RegisterExtension
+  static final ServersExtension STACK = ServersExtension.with(ServerType.CLICKHOUSE);
 
-  @BeforeAll
-  static void start() {
-    DataDirectory stack = new DataDirectory(home);
-    server = EmbeddedClickHouse.start(stack, 0, stack.backups().toString(), /* sync= */ false);
-    URI url = URI.create(server.httpUrl());
-    String password = server.passwordOf(Password.MIGRATION);
-    new Migrator(MigrationSettings.of(url, MigrationSettings.MIGRATION, password, "")).migrate();
-    writer = new ClickHouseClient(url, MigrationSettings.MIGRATION, password, "hookline");
-  }
+  private final ClickHouseClient writer = MigratedDatabase.empty(STACK.clickHouse()).writer();
 
   @Test
   void alsoAfterAnErasureTheRetentionAndARestore(@TempDir Path folder) throws IOException {
@@ -137,12 +124,10 @@ class CurrentStateIT {
             .replace("custom-shop, custom-export", "custom-export, custom-shop");
     BackupService backups =
         new BackupService(
-            new ClickHouseClient(
-                URI.create(server.httpUrl()),
-                EmbeddedClickHouse.WRITER,
-                server.writerPassword(),
-                "hookline"),
-            Settings.of(BackupConfig.class, Map.of("to", server.backupLocation())));
+            writer,
+            Settings.of(
+                BackupConfig.class,
+                Map.of("to", STACK.clickHouse().backupLocation() + "/current-state")));
     Backup backup = backups.create(false);
     assertBothRules(shop, renamed, events, "after the retention, -Dseed=" + seed);
 

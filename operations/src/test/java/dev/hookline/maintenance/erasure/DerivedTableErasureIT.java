@@ -18,7 +18,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -53,11 +52,6 @@ class DerivedTableErasureIT {
     try (ErasureService erasures = open(shop.writer())) {
       erasures.add(List.of(new Term("ann@example.com", false, "given")));
     }
-  }
-
-  @AfterEach
-  void drop() {
-    shop.drop();
   }
 
   @Test

@@ -91,7 +91,6 @@ class ErasureServiceIT {
     outbox.update("TRUNCATE outbox");
     outbox.close();
     erasures.close();
-    run("DROP TABLE added_later SYNC");
   }
 
   @Test

@@ -1,12 +1,10 @@
 package dev.hookline.maintenance.erasure;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.contract.EventIdentity;
 import dev.hookline.outbox.OutboxConfig;
-import dev.hookline.provider.Bodies;
 import dev.hookline.schema.EventLoader;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.standalone.servers.ServerType;
@@ -31,15 +29,15 @@ class RenamedAccountIT {
   @Test
   void allLoginsAreErased(@TempDir Path directory) {
     ClickHouseClient writer = MigratedDatabase.empty(STACK.clickHouse()).writer();
-    EventLoader events = new EventLoader();
+    EventLoader events = new EventLoader(writer);
     Instant at = Instant.parse("2026-03-02T00:00:00Z");
     for (String login : List.of("zquill", "zmarsh")) {
       at = at.plusSeconds(60);
-      byte[] body = PUSH.formatted(at.getEpochSecond(), login).getBytes(UTF_8);
+      String body = PUSH.formatted(at.getEpochSecond(), login);
       EventIdentity identity = new EventIdentity("acme", "github", "e" + at.getEpochSecond());
-      events.add(Bodies.normalize(identity, "push", body, at));
+      events.add(identity, "push", body, at);
     }
-    events.flush(sql -> writer.text(sql, "TSV"));
+    events.flush();
 
     try (ErasureService erasures =
         new ErasureService(writer, ErasureConfigs.in(directory), OutboxConfig.NONE)) {

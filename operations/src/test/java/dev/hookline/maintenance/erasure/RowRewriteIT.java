@@ -49,11 +49,8 @@ class RowRewriteIT {
   }
 
   @AfterEach
-  void drop() {
+  void close() {
     erasures.close();
-    StagingTables.dropAllRuns(writer, PartitionMutation.COMMAND);
-    run("DROP TABLE IF EXISTS own_copy SYNC");
-    run("DROP TABLE own SYNC");
   }
 
   @ParameterizedTest

@@ -50,7 +50,7 @@ public final class SimulatedCompany {
 
   /** Writes what the job would write. A second call simulates a replay of the events. */
   public static void write(ClickHouseClient writer) {
-    EventLoader rows = new EventLoader();
+    EventLoader rows = new EventLoader(writer);
     String block = UUID.randomUUID().toString();
     // The view adds up late events itself. So only Barbara's hour in Jira needs a row.
     EVENTS.forEach(
@@ -62,7 +62,7 @@ public final class SimulatedCompany {
                     event.identity().eventId().equals("issue") ? 0 : 1,
                     "ingest_block",
                     block)));
-    rows.flush(sql -> writer.text(sql, "TSV"));
+    rows.flush();
     writeHour(writer);
     writer.text(
         "INSERT INTO rejected_events (topic, reason, detail, payload, ingest_block) VALUES ('other', 'malformed_body',"

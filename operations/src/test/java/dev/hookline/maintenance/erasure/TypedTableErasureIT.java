@@ -52,9 +52,8 @@ class TypedTableErasureIT {
   }
 
   @AfterEach
-  void drop() {
+  void close() {
     erasures.close();
-    shop.drop();
   }
 
   @Test

@@ -55,7 +55,7 @@ class RebuildIT {
   void storeWrongObjects() {
     run("TRUNCATE TABLE normalized_events");
     run("TRUNCATE TABLE pull_requests");
-    EventLoader rows = new EventLoader();
+    EventLoader rows = new EventLoader(writer);
     rows.add(event("backwards", 1, 0)).addObjects(event("backwards", 1, 50).objects());
     rows.add(event("runner-up", 2, 5));
     rows.add(event("former-winner", 2, 0)).addObjects(event("former-winner", 2, 50).objects());
@@ -63,7 +63,7 @@ class RebuildIT {
     rows.add(event("small", 4, 0)).add(event("large", 4, 1, 1 << 20));
     rows.add(event("missing", 5, 0));
     rows.add(event("unreadable", 6, 0), Map.of("payload", "["));
-    rows.flush(RebuildIT::run);
+    rows.flush();
     run(
         "ALTER TABLE pull_requests (DELETE WHERE number = 5), (UPDATE title = 'wrong' WHERE number = 3)"
             + " SETTINGS mutations_sync = 1");
@@ -110,19 +110,16 @@ class RebuildIT {
     NormalizedEvent inFlight = event("in-flight", 2, 10);
     Runnable traffic =
         () -> {
-          new EventLoader()
+          new EventLoader(writer)
               .add(event("live", 1, 10))
               .add(event("new", 7, 0, 1 << 20))
               .addObjects(inFlight.objects())
-              .flush(RebuildIT::run);
+              .flush();
           merge();
         };
     JobBarrier commit =
         () -> {
-          new EventLoader()
-              .add(inFlight)
-              .flush(
-                  sql -> run(sql.startsWith("INSERT INTO normalized_events") ? sql : "SELECT 1"));
+          new EventLoader(writer).add(inFlight).flushEvents();
           return Optional.empty();
         };
 

@@ -19,7 +19,6 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -46,11 +45,6 @@ class RollupIT {
   void create() throws IOException {
     shop = OrdersTable.create(MigratedDatabase.empty(STACK.clickHouse()).writer(), folder);
     updater = shop.newUpdater();
-  }
-
-  @AfterEach
-  void drop() {
-    shop.drop();
   }
 
   @ParameterizedTest

@@ -12,7 +12,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -45,11 +44,6 @@ class StoredStateIT {
   void create() throws IOException {
     shop = OrdersTable.create(MigratedDatabase.empty(STACK.clickHouse()).writer(), folder);
     updater = shop.newUpdater();
-  }
-
-  @AfterEach
-  void drop() {
-    shop.drop();
   }
 
   @Test

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.tables.TableComparison;
 import dev.hookline.tables.TableUpdater;
 import dev.hookline.tables.UserTableMigrator;
@@ -34,12 +35,12 @@ public record OrdersTable(ClickHouseClient writer, Path folder) {
   /** Creates the table in an empty database. */
   public static OrdersTable create(ClickHouseClient writer, Path folder) throws IOException {
     OrdersTable shop = new OrdersTable(writer, folder);
-    shop.drop();
+
     assertThat(shop.apply(FILE)).startsWith("created");
     return shop;
   }
 
-  /** Drops the table, so that the next test need not migrate the database again. */
+  /** Drops this and all other tables of the users. */
   public void drop() {
     run("SHOW TABLES LIKE 'typed%'").forEach(table -> run("DROP TABLE " + table + " SYNC"));
     run("DROP DATABASE IF EXISTS " + writer.database() + "_own SYNC");
@@ -86,7 +87,7 @@ public record OrdersTable(ClickHouseClient writer, Path folder) {
                     payload)));
   }
 
-  /** Stores an event of March 2024, as the job does. */
+  /** Stores an order of March 2024. An empty payload is stored as NULL. */
   public void store(String id, String payload) {
     String insert =
         """
@@ -158,6 +159,6 @@ public record OrdersTable(ClickHouseClient writer, Path folder) {
   }
 
   public List<String> run(String sql) {
-    return writer.text(sql, "TSVRaw").replace("\\N", "NULL").replace('\t', ' ').lines().toList();
+    return MigratedDatabase.rows(writer, Sql.of(sql));
   }
 }

@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.StringJoiner;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -29,11 +28,6 @@ class TypedTableDraftIT {
   @BeforeEach
   void create(@TempDir Path folder) {
     shop = new OrdersTable(MigratedDatabase.empty(STACK.clickHouse()).writer(), folder);
-  }
-
-  @AfterEach
-  void drop() {
-    shop.drop();
   }
 
   @Test

@@ -10,7 +10,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -36,11 +35,6 @@ class TypedTableFillerIT {
   @BeforeEach
   void create() throws IOException {
     shop = OrdersTable.create(MigratedDatabase.empty(STACK.clickHouse()).writer(), folder);
-  }
-
-  @AfterEach
-  void drop() {
-    shop.drop();
   }
 
   @ParameterizedTest

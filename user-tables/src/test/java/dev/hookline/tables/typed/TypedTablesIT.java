@@ -15,7 +15,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -99,11 +98,6 @@ class TypedTablesIT {
   @BeforeEach
   void create() throws IOException {
     shop = OrdersTable.create(MigratedDatabase.empty(STACK.clickHouse()).writer(), folder);
-  }
-
-  @AfterEach
-  void drop() {
-    shop.drop();
   }
 
   @Test

@@ -1,16 +1,19 @@
 package dev.hookline.worker.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.hookline.audit.LossDetector;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.standalone.servers.Password;
 import dev.hookline.status.RecoveryState;
 import dev.hookline.status.StoredLosses;
 import dev.hookline.tables.TableState;
 import dev.hookline.tables.TableUpdater;
 import dev.hookline.tables.UserTables;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
@@ -19,7 +22,11 @@ final class CheckedWorker {
   /** Each poll makes progress, however slow the machine is, and three are usually enough. */
   private static final int MAX_POLLS = 40;
 
-  private final Engine engine;
+  private static final String BACKGROUND_WORK =
+      """
+      SELECT view FROM system.view_refreshes WHERE status NOT IN ('Scheduled', 'Disabled')
+      UNION ALL SELECT table FROM system.mutations WHERE database = 'hookline' AND NOT is_done""";
+
   private final ClickHouseClient writer;
   private final ClickHouseClient analyst;
   private final UserTables tables;
@@ -29,13 +36,12 @@ final class CheckedWorker {
   private TableUpdater updater;
   private long lastDelivery;
 
-  CheckedWorker(Engine engine, Model model) {
-    this.engine = engine;
+  CheckedWorker(MigratedDatabase database, Model model) {
     this.model = model;
-    writer = engine.as(Password.WRITER);
-    analyst = engine.as(Password.ANALYST);
-    tables = new UserTables(engine.as(Password.AUDITOR));
-    checker = new TableChecker(engine, model);
+    writer = database.as(Password.WRITER);
+    analyst = database.as(Password.ANALYST);
+    tables = new UserTables(database.as(Password.AUDITOR));
+    checker = new TableChecker(database, model);
     restart();
   }
 
@@ -52,7 +58,7 @@ final class CheckedWorker {
    * Runs all checks, and unless the worker lags, requires that the intact tables become complete.
    */
   void checkAfterStep(boolean lags) {
-    engine.awaitIdle();
+    awaitIdle();
     new LossDetector(writer).check();
     StoredLosses losses = StoredLosses.read(analyst);
     assertThat(losses.events()).as("the events reported as lost").isEqualTo(model.lostEvents());
@@ -114,7 +120,7 @@ final class CheckedWorker {
         return;
       } else if (totals.isUpToDate() && !isComplete(totals)) {
         // Only new events have to wait for the schedule.
-        engine.awaitSecondAfter(lastDelivery);
+        awaitSecondAfter(lastDelivery);
         writer.execute(Sql.of("SYSTEM REFRESH VIEW " + totals.name()));
       }
     }
@@ -148,9 +154,9 @@ final class CheckedWorker {
   }
 
   private List<TableState> poll() {
-    engine.awaitIdle();
+    awaitIdle();
     updater.poll();
-    engine.awaitIdle();
+    awaitIdle();
     return states();
   }
 
@@ -177,5 +183,27 @@ final class CheckedWorker {
   private boolean isDatabaseGreen() {
     return RecoveryState.read(analyst) == RecoveryState.RECOVERED
         && !StoredLosses.read(analyst).isOpen();
+  }
+
+  /** Waits for the mutations and refreshes, so that no result depends on the machine's speed. */
+  private void awaitIdle() {
+    awaitNoRow(Sql.of(BACKGROUND_WORK));
+  }
+
+  /**
+   * Waits for a whole second after an epoch millisecond, because refreshes are dated in seconds.
+   */
+  private void awaitSecondAfter(long time) {
+    awaitNoRow(Sql.of("SELECT '' WHERE toInt64(now()) * 1000 <= {time:Int64}").bind("time", time));
+  }
+
+  private void awaitNoRow(Sql query) {
+    await()
+        .atMost(Duration.ofMinutes(3))
+        .pollInSameThread()
+        .dontCatchUncaughtExceptions()
+        .pollDelay(Duration.ZERO)
+        .pollInterval(Duration.ofMillis(30))
+        .until(() -> writer.strings(query).isEmpty());
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.ClickHouseException;
 import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.standalone.servers.Password;
 import dev.hookline.status.StoredLosses;
 import dev.hookline.tables.TableComparison;
@@ -37,9 +38,9 @@ final class TableChecker {
   private final ClickHouseClient auditor;
   private final Model model;
 
-  TableChecker(Engine engine, Model model) {
-    this.analyst = engine.as(Password.ANALYST);
-    this.auditor = engine.as(Password.AUDITOR);
+  TableChecker(MigratedDatabase database, Model model) {
+    this.analyst = database.as(Password.ANALYST);
+    this.auditor = database.as(Password.AUDITOR);
     this.model = model;
   }
 

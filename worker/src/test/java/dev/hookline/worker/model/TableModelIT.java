@@ -1,5 +1,6 @@
 package dev.hookline.worker.model;
 
+import dev.hookline.schema.MigratedDatabase;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,15 +39,15 @@ class TableModelIT {
   @Test
   @Timeout(24 * 3600) // The properties limit the time.
   void theTablesFollowTheModel() throws IOException {
-    try (Engine engine = new Engine(home)) {
-      engine.migrate();
+    MigratedDatabase database = MigratedDatabase.withRealGrants(home, /* sync= */ false);
+    try {
       allow(SECONDS);
       for (long seed = SEED; seed - SEED < SEQUENCES && hasTime(); seed++) {
         System.out.println("-Dmodel.seed=" + seed);
-        Optional<Failure> failure = run(engine, StepGenerator.sequence(seed));
+        Optional<Failure> failure = run(database, StepGenerator.sequence(seed));
         if (failure.isPresent()) {
           allow(SHRINK_SECONDS);
-          Failure shrunk = shrink(engine, failure.get());
+          Failure shrunk = shrink(database, failure.get());
           String steps =
               shrunk.steps().stream().map(Step::toString).collect(Collectors.joining("\n  "));
           AssertionError error =
@@ -58,12 +59,14 @@ class TableModelIT {
           throw error;
         }
       }
+    } finally {
+      database.server().close();
     }
   }
 
   /** Starts no step after the deadline. */
-  private Optional<Failure> run(Engine engine, List<Step> steps) throws IOException {
-    Trial trial = new Trial(engine, Files.createTempDirectory(trials, "trial"));
+  private Optional<Failure> run(MigratedDatabase database, List<Step> steps) throws IOException {
+    Trial trial = new Trial(database, Files.createTempDirectory(trials, "trial"));
     for (int i = 0; i < steps.size() && hasTime(); i++) {
       long start = System.nanoTime();
       try {
@@ -79,11 +82,11 @@ class TableModelIT {
   }
 
   /** Shrinks a failing sequence greedily, until it is minimal or the deadline has passed. */
-  private Failure shrink(Engine engine, Failure failure) throws IOException {
+  private Failure shrink(MigratedDatabase database, Failure failure) throws IOException {
     for (List<Step> simpler : simplify(failure.steps())) {
-      Optional<Failure> smaller = hasTime() ? run(engine, simpler) : Optional.empty();
+      Optional<Failure> smaller = hasTime() ? run(database, simpler) : Optional.empty();
       if (smaller.isPresent()) {
-        return shrink(engine, smaller.get());
+        return shrink(database, smaller.get());
       }
     }
     return failure;

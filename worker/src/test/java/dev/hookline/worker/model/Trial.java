@@ -3,6 +3,7 @@ package dev.hookline.worker.model;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.audit.LossDetector;
+import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.config.Settings;
@@ -14,11 +15,14 @@ import dev.hookline.maintenance.erasure.ErasureService;
 import dev.hookline.maintenance.erasure.Term;
 import dev.hookline.maintenance.recovery.DatabaseRepair;
 import dev.hookline.outbox.OutboxConfig;
+import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.standalone.servers.Password;
 import dev.hookline.tables.TableUpdater;
 import dev.hookline.tables.UserTableMigrator;
+import dev.hookline.testsupport.proxy.ClickHouseProxy;
 import dev.hookline.worker.RetentionRuns;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -28,6 +32,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
 /**
@@ -45,7 +50,7 @@ final class Trial {
              {received:DateTime64(3, 'UTC')} AS received, 9223372036854775807 - toUnixTimestamp64Milli(received),
              {payload:String} AS body, length(body), generateUUIDv7()""";
 
-  private final Engine engine;
+  private final MigratedDatabase database;
   private final Path folder;
   private final Model model = new Model();
   private final CheckedWorker worker;
@@ -53,11 +58,11 @@ final class Trial {
   private int day;
 
   /** Empties the database, and creates the tables. The folder must be new. */
-  Trial(Engine engine, Path folder) throws IOException {
-    this.engine = engine;
+  Trial(MigratedDatabase database, Path folder) throws IOException {
+    this.database = database;
     this.folder = folder;
-    worker = new CheckedWorker(engine, model);
-    engine.reset();
+    worker = new CheckedWorker(database, model);
+    database.clear();
     migrate(TableFiles.FIRST, 0);
   }
 
@@ -101,7 +106,7 @@ final class Trial {
 
   private void send(List<Order> orders) {
     for (Order order : orders) {
-      engine
+      database
           .as(Password.JOB)
           .execute(
               Sql.of(INSERT)
@@ -128,9 +133,9 @@ final class Trial {
               .withFailMessage("is wrong after %s", lines)
               .isEqualTo(files.canComputeTotals());
         };
-    if (!engine.run(Password.MIGRATION, killAfter, migration)) {
+    if (!runAs(Password.MIGRATION, killAfter, migration)) {
       worker.checkDuringMigration(files);
-      engine.run(Password.MIGRATION, 0, migration);
+      runAs(Password.MIGRATION, 0, migration);
     }
     model.change(files);
   }
@@ -140,7 +145,7 @@ final class Trial {
     if (model.lostEvents() == 0
         && model.orders().stream().anyMatch(order -> order.id().contains(erase.value()))) {
       assertThat(
-              erasures(engine.as(Password.WRITER))
+              erasures(database.as(Password.WRITER))
                   .preview(terms, line -> {})
                   .remainders()
                   .examples())
@@ -198,7 +203,7 @@ final class Trial {
         damage.wholeMonth()
             ? "ALTER TABLE ${table} DETACH PARTITION ID {partition:String}"
             : "ALTER TABLE ${table} DELETE WHERE event_id = {id:String} SETTINGS mutations_sync = 2";
-    engine
+    database
         .as(Password.WRITER)
         .execute(
             Sql.of(statement)
@@ -213,7 +218,36 @@ final class Trial {
   }
 
   private boolean asWriter(int killAfter, Consumer<ClickHouseClient> task) {
-    return engine.run(Password.WRITER, killAfter, task);
+    return runAs(Password.WRITER, killAfter, task);
+  }
+
+  /**
+   * Runs a task, and returns whether it has finished.
+   *
+   * @param killAfter how many of its statements reach ClickHouse; 0 for all
+   */
+  private boolean runAs(Password user, int killAfter, Consumer<ClickHouseClient> task) {
+    if (killAfter == 0) {
+      task.accept(database.as(user));
+      return true;
+    }
+    AtomicInteger statements = new AtomicInteger();
+    try (ClickHouseProxy proxy = new ClickHouseProxy(database.url().toString())) {
+      proxy.beforeRequest(
+          statement -> {
+            if (statements.incrementAndGet() > killAfter) {
+              throw new IllegalStateException("the process is dead");
+            }
+          });
+      task.accept(database.as(user, proxy.address()));
+    } catch (HooklineException | AssertionError e) {
+      if (statements.get() <= killAfter) {
+        throw e;
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return statements.get() <= killAfter;
   }
 
   /** Without an outbox, the service has nothing to close. */
@@ -225,11 +259,11 @@ final class Trial {
   }
 
   private List<Backup> listBackups() {
-    return backups(engine.as(Password.WRITER)).list();
+    return backups(database.as(Password.WRITER)).list();
   }
 
   private BackupService backups(ClickHouseClient writer) {
-    String location = engine.backups().resolve(folder.getFileName()).toString();
+    String location = database.server().backupLocation() + "/" + folder.getFileName();
     return new BackupService(writer, Settings.of(BackupConfig.class, Map.of("to", location)));
   }
 

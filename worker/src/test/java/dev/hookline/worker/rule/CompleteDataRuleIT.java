@@ -34,18 +34,18 @@ class CompleteDataRuleIT extends RuleFixture {
   @Test
   void aRuleThatNeedsCompleteDataWaitsForEveryAcceptedEvent() throws Exception {
     shop.issue(ada, minutesAgo(30), "Bug");
-    views.insert(org, webhooks);
+    receive(org, webhooks);
     // Two more organisations never got an event, and their reconciler knows it or is late.
-    views.insert("missing", webhooks);
-    views.insert("unchecked", webhooks);
-    views.run(
+    receive("missing", webhooks);
+    receive("unchecked", webhooks);
+    database.run(
         "INSERT INTO hook_checks (org, checked_until) VALUES ('missing', now()), ('unchecked', now() - INTERVAL 3 DAY), ('"
             + org
             + "', now())");
-    views.run(
+    database.run(
         "INSERT INTO missed_deliveries (org, event_id, step, delivered_at) SELECT 'missing', 'review', 'found', now()");
     // A user's view that is never due must not hold the rule back.
-    views.run(
+    database.run(
         "CREATE MATERIALIZED VIEW daily REFRESH EVERY 1 YEAR ENGINE = Memory EMPTY AS SELECT 1 AS x");
     Files.writeString(
         directory.resolve("mine.sql"),
@@ -87,13 +87,13 @@ class CompleteDataRuleIT extends RuleFixture {
     Path folder = Files.createDirectory(directory.resolve("tables"));
     Files.writeString(
         folder.resolve("paid.sql"), "-- every: 999d\nSELECT count() AS n FROM migrated_own.orders");
-    OrdersTable orders = OrdersTable.create(views.writer, folder);
-    TableUpdater updater = new TableUpdater(views.writer, Runnable::run, Runnable::run);
+    OrdersTable orders = OrdersTable.create(database.writer(), folder);
+    TableUpdater updater = new TableUpdater(database.writer(), Runnable::run, Runnable::run);
     String unpaid = "-- complete: true\n" + VALID.replace("'c'", "'unpaid'") + " WHERE (%s) = 0";
     table.database.update("DELETE FROM outbox");
     try (RuleRunner runner = new RuleRunner(config("slack"), table.outbox, updater::progress)) {
       updater.poll();
-      views.run("SYSTEM WAIT VIEW migrated_own.paid");
+      database.run("SYSTEM WAIT VIEW migrated_own.paid");
       orders.store("payment", "{}");
       rule("mine", unpaid.formatted("SELECT count() FROM migrated_own.orders"));
       awaitDetail(runner, 1, "for the rows of migrated_own.orders");
@@ -107,17 +107,15 @@ class CompleteDataRuleIT extends RuleFixture {
       awaitDetail(runner, 1, "for the next refresh of migrated_own.paid");
       eventually(
           () -> {
-            views.run("SYSTEM REFRESH VIEW migrated_own.paid");
-            views.run("SYSTEM WAIT VIEW migrated_own.paid");
+            database.run("SYSTEM REFRESH VIEW migrated_own.paid");
+            database.run("SYSTEM WAIT VIEW migrated_own.paid");
             updater.poll();
             assertThat(detail(runner, 1)).startsWith("sends to");
           });
       assertThat(table.rows("text")).isEmpty();
 
-      RecoveryState.UNFINISHED.store(views.writer);
+      RecoveryState.UNFINISHED.store(database.writer());
       awaitDetail(runner, 1, "for 'hookline recover'");
-    } finally {
-      orders.drop();
     }
   }
 

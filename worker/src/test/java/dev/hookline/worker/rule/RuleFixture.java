@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.hookline.config.Settings;
+import dev.hookline.contract.EventIdentity;
 import dev.hookline.outbox.TestOutbox;
+import dev.hookline.provider.Bodies;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.simulator.organisation.SimulatedOrganisation;
 import dev.hookline.simulator.organisation.SimulatedRepository;
@@ -53,7 +55,7 @@ public abstract class RuleFixture {
           '<!channel> "$1" {org} @here' AS title
       """;
 
-  protected static EventViews views;
+  protected static MigratedDatabase database;
 
   @TempDir protected Path directory;
   @AutoClose protected final TestOutbox table = new TestOutbox(STACK.postgres());
@@ -76,7 +78,18 @@ public abstract class RuleFixture {
 
   @BeforeAll
   protected static void migrate() {
-    views = new EventViews(STACK.clickHouse());
+    database = MigratedDatabase.empty(STACK.clickHouse());
+  }
+
+  /** Stores webhooks as received now. Each call is a block of its own, as after a restore. */
+  protected static void receive(String org, List<Webhook> webhooks) {
+    Map<String, String> block = Map.of("ingest_block", UUID.randomUUID().toString());
+    Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
+    for (Webhook hook : webhooks) {
+      EventIdentity identity = new EventIdentity(org, hook.source(), hook.deliveryId());
+      database.events().add(Bodies.normalize(identity, hook.eventType(), hook.body(), now), block);
+    }
+    database.events().flush();
   }
 
   protected Instant minutesAgo(int minutes) {

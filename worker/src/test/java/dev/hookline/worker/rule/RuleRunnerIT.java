@@ -21,11 +21,11 @@ class RuleRunnerIT extends RuleFixture {
 
   @Test
   void theShippedRuleReportsEachGapOnce() throws Exception {
-    views.run(
+    database.run(
         "INSERT INTO missed_deliveries SELECT '"
             + org
             + "', 'github', '7', 'lost', 'found', now() - 7200");
-    views.run(
+    database.run(
         "INSERT INTO rejected_events (org, reason, received_at) SELECT '"
             + org
             + "', 'malformed_body', now()");
@@ -49,7 +49,7 @@ class RuleRunnerIT extends RuleFixture {
     rule("releases", example.group());
     try (RuleRunner runner = runner("json")) {
       for (String delivery : List.of("1", "2", "1")) {
-        views.run(
+        database.run(
             "INSERT INTO normalized_events (org, source, event_type, event_id, received_at, payload) SELECT '%s', 'github', 'release', '%s', now(), '{}'"
                 .formatted(org, delivery));
         runner.runOnce();
@@ -122,7 +122,7 @@ class RuleRunnerIT extends RuleFixture {
 
   @Test
   void aRuleReadsNoHistoryWhileItsTablesAndTheMinuteStayTheSame() throws Exception {
-    views.run(
+    database.run(
         """
         INSERT INTO events_by_hour (org, hour, ingest_block)
         SELECT '%s', toDateTime(number * 3600), generateUUIDv4() FROM numbers(100000)"""
@@ -141,7 +141,7 @@ class RuleRunnerIT extends RuleFixture {
               assertThat(proxy.rowsRead()).isLessThan(30_000);
             });
 
-        views.run("INSERT INTO events_by_hour (org, events) VALUES ('%s', 7777)".formatted(org));
+        database.run("INSERT INTO events_by_hour (org, events) VALUES ('%s', 7777)".formatted(org));
         runner.runOnce();
       }
     }

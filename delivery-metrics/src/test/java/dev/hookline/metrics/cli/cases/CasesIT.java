@@ -47,7 +47,7 @@ class CasesIT {
     MigratedDatabase database = MigratedDatabase.empty(STACK.clickHouse());
     writer = database.writer();
     analyst = database.analyst();
-    EventLoader rows = new EventLoader();
+    EventLoader rows = new EventLoader(writer);
     StringBuilder catalogs = new StringBuilder("INSERT INTO catalogs FORMAT JSONEachRow\n");
     try (Stream<Path> providers =
             Files.walk(ROOT.resolve("delivery-metrics/src/test/resources/cases"));
@@ -61,7 +61,7 @@ class CasesIT {
         catalogs.append(catalogRow(testCase, temporary.resolve("catalog.yaml"))).append('\n');
       }
     }
-    rows.flush(CasesIT::run);
+    rows.flush();
     run(catalogs.toString());
     FactStore.updateAll(writer);
   }

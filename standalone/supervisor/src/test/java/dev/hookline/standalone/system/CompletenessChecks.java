@@ -7,9 +7,9 @@ import dev.hookline.cli.CommandRun;
 import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.Sleeper;
 import dev.hookline.config.Secret;
-import dev.hookline.reconciler.EventTables;
 import dev.hookline.reconciler.GatewaySender;
 import dev.hookline.reconciler.fake.FakeApiServer;
+import dev.hookline.schema.EventLoader;
 import dev.hookline.simulator.organisation.Webhook;
 import dev.hookline.standalone.supervisor.StackDirectory;
 import java.nio.file.Path;
@@ -44,7 +44,7 @@ abstract class CompletenessChecks {
     for (int i = 0; i < webhooks.size(); i++) {
       commands.api.hooks.attempt(webhooks.get(i), i % 20 == 0 ? 503 : 202);
       if (i % 20 > 0) {
-        gateway.accept(EventTables.delivery("acme", webhooks.get(i)));
+        gateway.accept(EventLoader.delivery("acme", webhooks.get(i)));
       }
     }
     commands.api.sleep(Duration.ofMinutes(11));
@@ -52,7 +52,7 @@ abstract class CompletenessChecks {
 
     assertThat(commands.run("reconcile")).contains("asked for 2 redeliveries");
     commands.api.hooks.requested.forEach(
-        webhook -> gateway.accept(EventTables.delivery("acme", webhook)));
+        webhook -> gateway.accept(EventLoader.delivery("acme", webhook)));
 
     commands.awaitEvents("reconciled");
     poll("the status to show the redeliveries")
