@@ -98,6 +98,11 @@ public final class Audit {
     this.progress = progress;
   }
 
+  /** Returns a copy of this audit that waits through the given sleeper. */
+  public Audit withSleeper(Sleeper other) {
+    return new Audit(connections, check, since, timeout, other, progress);
+  }
+
   /** Audits the job's tables, but not the users' or the application's, so it needs no worker. */
   public AuditReport runOnEvents() throws InterruptedException {
     return auditEvents(new WaitBudget(timeout, sleeper)).report();

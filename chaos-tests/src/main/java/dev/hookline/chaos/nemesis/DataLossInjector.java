@@ -4,6 +4,7 @@ import dev.hookline.audit.AuditReport;
 import dev.hookline.chaos.checker.DataLoss;
 import dev.hookline.chaos.stack.ChaosStack;
 import dev.hookline.chaos.tables.MergeBlocker;
+import dev.hookline.clients.Sleeper;
 import dev.hookline.clients.flink.FlinkClient;
 import dev.hookline.maintenance.erasure.ErasureConfig;
 import dev.hookline.maintenance.erasure.ErasureService;
@@ -133,7 +134,13 @@ abstract class DataLossInjector implements FaultInjector {
       // shows new ones.
       MergeBlocker.allowMergesOfEvents(stack.sql());
       return new Recovery(
-              stack.connections(), stack.sql(), erasures, stack.job(), REPLAY_TIMEOUT, this::onStep)
+              stack.connections(),
+              stack.sql(),
+              erasures,
+              stack.job(),
+              REPLAY_TIMEOUT,
+              Sleeper.SYSTEM,
+              this::onStep)
           .run(this::restore, milestone -> {}, events -> {});
     } catch (RuntimeException e) {
       throw new IllegalStateException("the recovery failed while " + step + ": " + e, e);

@@ -117,6 +117,7 @@ public final class RecoverCommand extends JsonCommand {
                   erasures,
                   jobControl(installation, terminal),
                   Duration.ofSeconds(wait),
+                  Sleeper.SYSTEM,
                   progress)
               .run(restore, acceptsLoss, terminal::print, audit::printEvents);
       hasAllTables = installation.applyTables(terminal::log);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import dev.hookline.audit.AuditedLog;
+import dev.hookline.audit.FakeSleeper;
 import dev.hookline.cli.TestInstallation;
 import dev.hookline.cli.installation.Installation;
 import dev.hookline.maintenance.erasure.ErasureService;
@@ -69,6 +70,7 @@ public abstract class AuditedInstallation extends AuditedLog {
               erasures,
               new JobWithNothingToWrite(),
               TIMEOUT,
+              new FakeSleeper(),
               output::accept)
           .run(restore, output, events -> {});
     }

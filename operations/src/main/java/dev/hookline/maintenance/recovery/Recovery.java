@@ -63,6 +63,7 @@ public final class Recovery {
   private final ErasureService erasures;
   private final JobControl job;
   private final Duration timeout;
+  private final Sleeper sleeper;
   private final ProgressListener progress;
 
   /**
@@ -79,12 +80,14 @@ public final class Recovery {
       ErasureService erasures,
       JobControl job,
       Duration timeout,
+      Sleeper sleeper,
       ProgressListener progress) {
     this.connections = connections;
     this.writer = writer.withTimeout(STATEMENT_TIMEOUT);
     this.erasures = erasures;
     this.job = job;
     this.timeout = timeout;
+    this.sleeper = sleeper;
     this.progress = progress;
   }
 
@@ -144,7 +147,7 @@ public final class Recovery {
     RebuildResult rebuild =
         Rebuild.run(
             writer,
-            JobBarrier.of(connections, timeout, Sleeper.SYSTEM, progress),
+            JobBarrier.of(connections, timeout, sleeper, progress),
             progress.withPrefix("rebuild: "));
     if (rebuild.withoutPayload() + rebuild.unreadable() == 0) {
       new DetachedPartTracker(writer).resolve(DetachedPartTracker.OBJECT_TABLES);
@@ -168,9 +171,9 @@ public final class Recovery {
   }
 
   private void awaitJob(WebhookLog log, OffsetRanges topic) throws InterruptedException {
-    CatchUp catchUp = new CatchUp(JobProgress.of(log, connections.flink()), topic, Sleeper.SYSTEM);
-    long deadline = Sleeper.SYSTEM.nanoTime() + timeout.toNanos();
-    if (!Sleeper.SYSTEM.pollUntil(deadline, Duration.ofSeconds(1), () -> hasCaughtUp(catchUp))) {
+    CatchUp catchUp = new CatchUp(JobProgress.of(log, connections.flink()), topic, sleeper);
+    long deadline = sleeper.nanoTime() + timeout.toNanos();
+    if (!sleeper.pollUntil(deadline, Duration.ofSeconds(1), () -> hasCaughtUp(catchUp))) {
       throw HooklineException.error(
           "timed out after %d s, %s. See 'hookline status'"
               .formatted(timeout.toSeconds(), waitingFor(catchUp)));
@@ -198,6 +201,7 @@ public final class Recovery {
     Duration wait = Collections.min(List.of(timeout, MAX_AUDIT_WAIT));
     AuditReport report =
         new Audit(asWriter, Optional.empty(), wait, steps)
+            .withSleeper(sleeper)
             .run(events -> beforeCheck.accept(events.withLosses(losses)))
             .withLosses(losses);
     AuditLog.addAfterRecovery(writer, report).ifPresent(progress);

@@ -182,8 +182,6 @@ class AmbiguousLoginDetectorIT {
 
       assertThat(erasures.preview(terms, step -> {}).remainders().examples())
           .containsExactlyInAnyOrder("ask zquill", "{'by':'zquill'}");
-    } finally {
-      run("DROP TABLE own SYNC");
     }
   }
 
