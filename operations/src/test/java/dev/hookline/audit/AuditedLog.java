@@ -3,6 +3,7 @@ package dev.hookline.audit;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.awaitility.Awaitility.await;
 
+import dev.hookline.application.AuditCheck;
 import dev.hookline.clients.Connections;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
