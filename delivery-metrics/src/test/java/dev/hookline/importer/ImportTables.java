@@ -10,44 +10,11 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
-/**
- * Extends the test tables with imports, catalogs and facts. The tables may be those of a running
- * stack.
- */
+/** Extends the test tables with imports, catalogs and facts. */
 public final class ImportTables extends EventTables implements AutoCloseable {
-  private final @Nullable RunningStack stack;
-
   public ImportTables(EmbeddedClickHouse server, String database) {
     super(server, database);
-    this.stack = null;
-  }
-
-  /**
-   * Uses the tables of a running stack, which are filled through its gateway, Kafka and the job.
-   */
-  ImportTables(RunningStack stack) throws IOException {
-    super(stack.clickHouse("writer"), stack.clickHouse("analyst"));
-    this.stack = stack;
-  }
-
-  @Override
-  public void add(OutgoingDelivery delivery, Instant receivedAt) {
-    if (stack == null) {
-      super.add(delivery, receivedAt);
-    } else {
-      stack.send(delivery);
-    }
-  }
-
-  @Override
-  protected void flushEvents() {
-    if (stack == null) {
-      super.flushEvents();
-    } else {
-      stack.awaitRows(writer);
-    }
   }
 
   void applyCatalog(String org, JsonNode catalog) {
@@ -57,14 +24,9 @@ public final class ImportTables extends EventTables implements AutoCloseable {
     }
   }
 
-  /** Computes the facts, or waits for the running stack's worker to do so. */
   void updateFacts() {
     flush();
-    if (stack == null) {
-      FactStore.updateAll(writer);
-    } else {
-      stack.awaitFacts(writer);
-    }
+    FactStore.updateAll(writer);
   }
 
   /** Imports into these tables. The listener sees each event after it is stored. */
@@ -84,9 +46,5 @@ public final class ImportTables extends EventTables implements AutoCloseable {
   }
 
   @Override
-  public void close() {
-    if (stack != null) {
-      stack.close();
-    }
-  }
+  public void close() {}
 }

@@ -40,7 +40,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * Tests that one history gives the same metrics in three organisations, which get it by webhooks,
  * by an import, and by webhooks with gaps that an import fills.
- * delivery-metrics/docs/metrics-performance.md has the command for a large history.
  */
 class ImportedNumbersIT {
   @RegisterExtension
@@ -62,11 +61,7 @@ class ImportedNumbersIT {
     api.pageSize = Math.min(100, REPOSITORIES);
     api.graphQl.maxPageSize = 20;
     api.requestsPerHour = Math.min(5_000, WEBHOOKS / 10);
-    String home = System.getProperty("import.stack");
-    tables =
-        home == null
-            ? new ImportTables(STACK.clickHouse(), MigratedDatabase.NAME)
-            : new ImportTables(new RunningStack(Path.of(home)));
+    tables = new ImportTables(STACK.clickHouse(), MigratedDatabase.NAME);
     Random random = new Random(1);
     new OrganisationHistory(1, END)
         .span(SPAN)
@@ -77,9 +72,6 @@ class ImportedNumbersIT {
         .forEach(
             webhook -> {
               api.apply(webhook);
-              if (home != null && webhook.eventType().equals("membership")) {
-                return;
-              }
               tables.add(EventTables.delivery("hooked", webhook), webhook.at());
               // Never drop a "synchronize" event, because the API has none with which an import
               // could fill the gap.
@@ -89,16 +81,6 @@ class ImportedNumbersIT {
                 tables.add(EventTables.delivery("mixed", webhook), webhook.at());
               }
             });
-    if (home != null) {
-      // Import the teams, because a membership from a webhook starts when it is received, and the
-      // gateway cannot backdate that.
-      ImportPlan all =
-          GitHubImport.plan(api.client(line -> {}), List.of(), Instant.EPOCH, /* jobs= */ false);
-      ImportPlan teams =
-          new ImportPlan(
-              all.keys(), all.now(), all.redeliveryWindow(), all.steps().subList(0, 1), all.ping());
-      tables.runImport("hooked", teams, directory, delivery -> {});
-    }
     for (String org : ORGS) {
       assertThat(importAll(org)).isPositive();
     }
