@@ -42,7 +42,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Imports the files of resources/cases, and a history for each way of shipping. */
+/** Imports the files of resources/imports, and a history for each way of shipping. */
 class ImportCasesIT {
   @RegisterExtension
   static final ServersExtension STACK = ServersExtension.with(ServerType.CLICKHOUSE);
@@ -51,7 +51,7 @@ class ImportCasesIT {
 
   private static final Duration WEEK = Duration.ofDays(7);
   private static final Path CASES =
-      Checkout.root().resolve("delivery-metrics/src/test/resources/cases");
+      Checkout.root().resolve("delivery-metrics/src/test/resources/imports");
   private static final Map<String, List<String>> SKIPPED = new HashMap<>();
 
   @TempDir private static Path directory;

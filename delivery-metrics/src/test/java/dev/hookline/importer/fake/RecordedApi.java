@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Serves API responses from lists that a test provides, instead of the fake server's state. Install
- * it as {@link FakeHistoryServer#fault}. The files in resources/cases show the format of the lists.
+ * it as {@link FakeHistoryServer#fault}. The files in resources/imports show the format of the
+ * lists.
  */
 public final class RecordedApi implements Predicate<Context> {
   /** The number of REST requests. GitHub limits them separately from GraphQL's points. */
