@@ -12,8 +12,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Tests the scenarios in resources/cases. Each file describes how a team ships, and has queries
- * with their expected rows, which CasesIT in the cli module runs.
+ * Tests the scenarios at the top of resources/cases. Each file describes how a team ships, and has
+ * queries with their expected rows, which CasesIT runs.
  */
 class CasesTest {
 
@@ -21,6 +21,7 @@ class CasesTest {
     try (Stream<Path> files =
         Files.list(Checkout.root().resolve("delivery-metrics/src/test/resources/cases"))) {
       return files
+          .filter(Files::isRegularFile)
           .map(file -> file.getFileName().toString().replace(".json", ""))
           .sorted()
           .toList();

@@ -42,7 +42,7 @@ class GuessAssumptionsIT {
   private static final YAMLMapper YAML = new YAMLMapper();
   private static final Instant NOW = Instant.parse("2026-10-31T00:00:00Z");
   private static final String FLUX_CASE =
-      "delivery-metrics/src/test/resources/cases/providers/flux-one-repository-for-all.json";
+      "delivery-metrics/src/test/resources/cases/flux-one-repository-for-all.json";
   private static final String LEAD_HOURS =
       "SELECT round(medianExact(lead_seconds) / 3600) FROM v_changes WHERE org = {org:String} AND counted";
 

@@ -5,19 +5,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.factstore.FactStore;
+import dev.hookline.model.ObjectType;
+import dev.hookline.model.ObjectTypes;
 import dev.hookline.provider.EventLoader;
+import dev.hookline.provider.NormalizedEvent;
 import dev.hookline.reports.setup.CatalogDocument;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.standalone.servers.ServerType;
-import dev.hookline.testsupport.docs.Checkout;
 import dev.hookline.testsupport.junit.ServersExtension;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
@@ -26,8 +31,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Checks every {@link Case} of this module and of delivery-metrics/facts through the views. All
- * share one database, and each has its own organisation.
+ * Checks every {@link Case} through the views. Its webhooks arrive out of order, late and with
+ * duplicates. All cases share one database, and each has its own organisation.
  */
 class CasesIT {
 
@@ -36,9 +41,9 @@ class CasesIT {
 
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  private static final Path ROOT = Checkout.root();
-  private static final List<Case> CASES = new ArrayList<>();
+  private static final int BLOCKS = 3;
 
+  private static List<Case> cases;
   private static ClickHouseClient writer;
   private static ClickHouseClient analyst;
 
@@ -47,36 +52,60 @@ class CasesIT {
     MigratedDatabase database = MigratedDatabase.empty(STACK.clickHouse());
     writer = database.writer();
     analyst = database.analyst();
-    EventLoader rows = new EventLoader();
+    cases = Case.all();
+    Random random = new Random(1);
+    List<NormalizedEvent> events = new ArrayList<>();
     StringBuilder catalogs = new StringBuilder("INSERT INTO catalogs FORMAT JSONEachRow\n");
-    try (Stream<Path> providers =
-            Files.walk(ROOT.resolve("delivery-metrics/src/test/resources/cases"));
-        Stream<Path> delivery =
-            Files.walk(ROOT.resolve("delivery-metrics/src/test/resources/cases"))) {
-      for (Path file :
-          Stream.concat(providers, delivery).filter(Files::isRegularFile).sorted().toList()) {
-        Case testCase = Case.read(file, "case-" + CASES.size());
-        CASES.add(testCase);
-        testCase.events().forEach(rows::add);
-        catalogs.append(catalogRow(testCase, temporary.resolve("catalog.yaml"))).append('\n');
-      }
+    for (Case testCase : cases) {
+      events.addAll(testCase.lateEvents(random));
+      catalogs.append(catalogRow(testCase, temporary.resolve("catalog.yaml"))).append('\n');
     }
-    rows.flush(CasesIT::run);
+    Collections.shuffle(events, random);
+    int size = events.size() / BLOCKS + 1;
+    for (int from = 0; from < events.size(); from += size) {
+      EventLoader rows = new EventLoader();
+      events.subList(from, Math.min(from + size, events.size())).forEach(rows::add);
+      rows.flush(CasesIT::run);
+    }
     run(catalogs.toString());
     FactStore.updateAll(writer);
   }
 
   @TestFactory
   Stream<DynamicTest> eachQueryGivesItsRows() {
-    assertThat(CASES).isNotEmpty();
-    return CASES.stream()
+    assertThat(cases).isNotEmpty();
+    return cases.stream()
         .map(testCase -> DynamicTest.dynamicTest(testCase.name(), () -> check(testCase)));
+  }
+
+  /** Facts are computed from objects alone, so the copies that arrive in order need none. */
+  @TestFactory
+  Stream<DynamicTest> orderDelaysAndRepetitionsChangeNoObject() throws IOException {
+    EventLoader rows = new EventLoader();
+    for (Case testCase : cases) {
+      testCase.events(testCase.org() + "-copy").forEach(event -> rows.addObjects(event.objects()));
+    }
+    rows.flush(CasesIT::run);
+    return ObjectTypes.all().stream()
+        .map(ObjectType::table)
+        .filter(table -> !table.endsWith("_reports"))
+        .map(table -> DynamicTest.dynamicTest(table, () -> compareWithCopies(table)));
+  }
+
+  private static void compareWithCopies(String table) {
+    String differences =
+        """
+        SELECT groupArray(org), row
+        FROM (SELECT org, tuple(* EXCEPT (org, version)) AS row FROM %s FINAL)
+        GROUP BY splitByChar('-', org)[1], row HAVING count() <> 2 ORDER BY row LIMIT 4""";
+    assertThat(writer.text(differences.formatted(table), "TSV")).isEmpty();
+    assertThat(writer.text("SELECT 1 FROM " + table + " LIMIT 1", "TSV")).isNotEmpty();
   }
 
   private static void check(Case testCase) throws IOException {
     assertThat(testCase.json().path("expect")).isNotEmpty();
     for (JsonNode expected : testCase.json().path("expect")) {
-      String sql = expected.path("sql").asText().replace("{org}", testCase.org());
+      Sql sql = testCase.query(expected);
       assertThat(comparable(JSON.readTree(analyst.text(sql, "JSONCompact")).path("data")))
           .as("%s: %s", testCase.name(), expected.path("why").asText())
           .isEqualTo(comparable(expected.path("rows")));
