@@ -87,9 +87,7 @@ class PipelinePageIT {
     }
   }
 
-  @Test
-  void aHostileEventIsTextInTheListInTheSearchAndOnItsPage() throws IOException {
-    console.open("page=pipeline&org=acme");
+  private void aHostileEventIsTextInTheListInTheSearchAndOnItsPage() throws IOException {
     browser.awaitTrue("document.querySelectorAll('#latest-events tbody tr').length === 100");
     choose("source", "custom-pay", 2);
     choose("type", TYPE, 1);
@@ -121,7 +119,7 @@ class PipelinePageIT {
   }
 
   @Test
-  void theConsoleOpensOnThePipelinePageAndOffersOnlyWhatItHas() {
+  void theConsoleOpensOnThePipelinePageAndOffersOnlyWhatItHas() throws IOException {
     console.open("org=acme");
     browser.awaitText("#panel-event-types", "github");
     browser.awaitText("#table-summaries", "None yet");
@@ -135,20 +133,21 @@ class PipelinePageIT {
     assertThat(browser.strings("[...document.links].map(link => link.search)"))
         .allMatch(link -> link.matches("\\?page=(pipeline|event)&.*"));
     assertThat(browser.texts("body").get(0)).doesNotContainIgnoringCase("metric");
+    aHostileEventIsTextInTheListInTheSearchAndOnItsPage();
   }
 
   @Test
-  void pipelineShowsAlertsWithoutDataAndTheirTextsOnlyWithPeople() throws IOException {
+  void pipelineShowsAlertsWithoutData() throws IOException {
     console.open("page=pipeline&org=nobody");
     browser.awaitText("#alerts", HTML);
     assertThat(browser.texts("img[src=x]")).isEmpty();
     assertThat(console.download("#alerts .csv", "hookline-last-alerts.csv"))
         .contains("\"Created (UTC)\"", "\r\n\"'=" + HTML + "\",\"failed\",\"chat\"");
+  }
 
-    console.open("page=pipeline&org=a-new", PeopleVisibility.HIDDEN);
+  private void theTextsOfAlertsAreHiddenWithPeople() {
     browser.awaitText("#alerts", "The text is hidden");
     assertThat(browser.texts("#alerts").get(0)).doesNotContain(HTML);
-    console.assertAccessibleInBothThemes();
   }
 
   @Test
@@ -178,7 +177,8 @@ class PipelinePageIT {
       assertThat(browser.texts("#data-warnings").get(0))
           .contains("large/broken gets only 401")
           .containsOnlyOnce("gets only 401");
-      console.assertAccessible();
+      theTextsOfAlertsAreHiddenWithPeople();
+      console.assertAccessibleInBothThemes();
 
       // Only the Pipeline page is about all organisations.
       console.open("page=search&org=acme", PeopleVisibility.HIDDEN);

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hookline.testsupport.browser.Browser;
 import java.io.IOException;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
 
@@ -71,13 +70,22 @@ abstract class FilterChecks {
   }
 
   @Test
-  void aTimeZoneIsFoundByItsCityAndBackRestoresTheField() {
+  void aTimeZoneIsAmongTheRareFiltersAndIsFoundByItsCity() {
+    String shown =
+        "[...document.forms.filters.elements].filter(e => e.offsetParent).map(e => e.name)";
     console.open("org=acme&page=issues");
+    browser.awaitTrue("document.forms.filters.org.length > 0");
+    assertThat(browser.strings(shown))
+        .containsExactly("org", "service", "team", "range", "from", "to", "more");
+    browser.click("#filters > button");
+    assertThat(browser.strings(shown)).endsWith("more", "repo", "period", "tz");
+
     assertThat(search("tz", "utc")).startsWith("UTC");
     assertThat(search("tz", "new york")).containsExactly("America/New_York");
     browser.clickAt(
         "{ const { x, y } = document.querySelector('#tz-options li').getBoundingClientRect(); [x + 9, y + 9] }");
     browser.awaitText("#scope", "America/New_York");
+    browser.awaitText("#filters > button", "1 set");
 
     browser.evaluate("history.back()");
     browser.awaitText("#scope", "(UTC)");
@@ -86,42 +94,29 @@ abstract class FilterChecks {
 
   @Test
   void theLastFullMonthAndQuarterHaveEndedInTheChosenZone() {
-    // It is still 31 December 2025 in UTC, and already 2026 in Auckland.
-    Map.of(
-            "UTC/Last full month", "1 Nov 2025 to 30 Nov 2025",
-            "UTC/Last full quarter", "1 Jul 2025 to 30 Sep 2025",
-            "Pacific/Auckland/Last full month", "1 Dec 2025 to 31 Dec 2025",
-            "Pacific/Auckland/Last full quarter", "1 Oct 2025 to 31 Dec 2025")
-        .forEach(
-            (choice, days) -> {
-              int slash = choice.lastIndexOf('/');
-              console.open("org=acme&page=issues&tz=" + choice.substring(0, slash));
-              browser.awaitTrue("document.forms.filters.range.length > 0");
-              browser.evaluate(
-                  """
-                  { Date = class extends Date {
-                      constructor(time = "2025-12-31T20:00:00Z") { super(time); }
-                    };
-                    const { range } = document.forms.filters;
-                    range.value = "%s";
-                    range.dispatchEvent(new Event("change", { bubbles: true })) }
-                  """
-                      .formatted(choice.substring(slash + 1)));
-              browser.awaitText("#scope", days);
-            });
+    console.open("org=acme&page=pipeline");
+    chooseAtNewYear("Last full month", "1 Nov 2025 to 30 Nov 2025");
+    chooseAtNewYear("Last full quarter", "1 Jul 2025 to 30 Sep 2025");
+
+    console.open("org=acme&page=pipeline&tz=Pacific/Auckland");
+    chooseAtNewYear("Last full month", "1 Dec 2025 to 31 Dec 2025");
+    chooseAtNewYear("Last full quarter", "1 Oct 2025 to 31 Dec 2025");
   }
 
-  @Test
-  void rareFiltersAreBehindAButtonThatCountsThoseThatAreSet() {
-    String shown =
-        "[...document.forms.filters.elements].filter(e => e.offsetParent).map(e => e.name)";
-    console.open("page=delivery&tz=Europe/Berlin");
-    browser.awaitText("#filters > button", "1 set");
-    assertThat(browser.strings(shown))
-        .containsExactly("org", "service", "team", "range", "from", "to", "more");
-
-    browser.click("#filters > button");
-    assertThat(browser.strings(shown)).endsWith("more", "repo", "period", "tz");
+  /** Chooses a range when it is still 31 December 2025 in UTC, and already 2026 in Auckland. */
+  private void chooseAtNewYear(String range, String expectedDays) {
+    browser.awaitTrue("document.forms.filters.range.length > 0");
+    browser.evaluate(
+        """
+        { Date = class extends Date {
+            constructor(time = "2025-12-31T20:00:00Z") { super(time); }
+          };
+          const { range } = document.forms.filters;
+          range.value = "%s";
+          range.dispatchEvent(new Event("change", { bubbles: true })) }
+        """
+            .formatted(range));
+    browser.awaitText("#scope", expectedDays);
   }
 
   /** Types into a filter, and returns the suggestions that it shows. */

@@ -74,9 +74,17 @@ abstract class FindingChecks {
 
   @Test
   void eachKindShowsItsRowsAndThePageKeepsItsFilters() {
-    compute(shift.replace("\"is_worse\"", "\"stage\": \"pickup\", \"is_worse\""), stall, job);
+    compute(
+        shift.replace("\"is_worse\"", "\"stage\": \"pickup\", \"is_worse\""),
+        stall.replace("null]", "0]"),
+        job);
     String query = "?org=acme&team=shop&from=4d";
     console.open(query.substring(1));
+    // A stall is shaded after the bar of its last deployment.
+    String box = "document.querySelector('.findings li:nth-child(2) .weeks .%s').getBBox()";
+    assertThat(browser.evaluate(box.formatted("shade") + ".x").asInt()).as("percent").isEqualTo(66);
+    assertThat(browser.evaluate(box.formatted("since") + ".height").asInt()).isEqualTo(1);
+
     browser.click(".findings li:nth-child(1) a");
     browser.awaitText("dialog[open] .total", "the median of");
     assertThat(browser.texts("dialog p").get(0)).contains("service acme/shop");
@@ -90,16 +98,6 @@ abstract class FindingChecks {
     browser.click(".findings li:nth-child(3) a");
     browser.awaitText("dialog[open] h2 + p", "acme, acme/shop, ");
     closeDialog(query);
-  }
-
-  @Test
-  void aStallIsShadedAfterTheBarOfItsLastDeployment() {
-    compute(stall.replace("null]", "0]"));
-    console.open("org=acme&from=9d");
-
-    String box = "document.querySelector('.weeks .%s').getBBox()";
-    assertThat(browser.evaluate(box.formatted("shade") + ".x").asInt()).as("percent").isEqualTo(66);
-    assertThat(browser.evaluate(box.formatted("since") + ".height").asInt()).isEqualTo(1);
   }
 
   @Test

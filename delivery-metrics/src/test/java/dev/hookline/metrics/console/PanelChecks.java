@@ -36,11 +36,33 @@ abstract class PanelChecks {
     return PanelHeader.byPage(Panels.all().values()).keySet().stream();
   }
 
+  /** Loading a page takes seconds, so this test checks all that the default filter shows. */
   @ParameterizedTest
   @MethodSource("pages")
-  void everyPanelShowsTheResultOfItsQuery(String page) throws IOException {
+  void aPageShowsItsPanelsAndLeadsOn(String page) throws IOException {
     console.open("page=" + page);
 
+    everyPanelShowsTheResultOfItsQuery(page);
+    if (page.equals("delivery")) {
+      console.assertAccessibleInBothThemes();
+    } else {
+      console.assertAccessible();
+    }
+    switch (page) {
+      case "delivery" -> {
+        ratesHaveCounts();
+        theLastPeriodLooksUnfinished();
+        explainShowsTheRestOfACaptionAndLeadsToTheRows();
+        aClickOnAPointOrItsUrlOpensItsExplanationAndEvents();
+        theSlowestChangesAreBarsToScaleThatLeadToTheirPages();
+      }
+      case "pull-requests" -> assertTitleIsText();
+      case "services" -> aServiceLeadsToItsDeliveryPage();
+      default -> {}
+    }
+  }
+
+  private void everyPanelShowsTheResultOfItsQuery(String page) {
     Panels.all().values().stream()
         .filter(panel -> panel.page().equals(page) && !panel.chart().equals("findings"))
         .forEach(this::assertShown);
@@ -68,16 +90,9 @@ abstract class PanelChecks {
         .as("headline numbers that do not come first")
         .isEmpty();
     assertThat(browser.texts("img[src=x], a[href^=javascript]")).isEmpty();
-    if (page.equals("delivery")) {
-      console.assertAccessibleInBothThemes();
-    } else {
-      console.assertAccessible();
-    }
   }
 
-  @Test
-  void aClickOnAPointOrItsUrlOpensItsExplanationAndEvents() {
-    console.open("page=delivery");
+  private void aClickOnAPointOrItsUrlOpensItsExplanationAndEvents() {
     String median = browser.texts("#panel-lead-time tbody td:nth-child(2)").get(0);
     browser.clickAt(
         """
@@ -97,24 +112,25 @@ abstract class PanelChecks {
     browser.click("dialog a[href*=entity]");
     browser.awaitText("dialog a[href^='api/payload']", "JSON");
     assertThat(browser.texts("dialog td")).noneMatch(text -> text.matches("[0-9a-f-]{36}"));
-    browser.click("dialog button");
-    browser.awaitTrue("!location.search.includes('explain')");
+    closeDialog();
 
     String p90 = "#panel-lead-time tbody td:nth-child(3) a";
     browser.click(p90);
     browser.awaitText(
         "dialog[open] .total", browser.texts(p90).get(0) + ", the 90th percentile of ");
+    closeDialog();
   }
 
-  @Test
-  void explainShowsTheRestOfACaptionByKeyboardAlsoInTheReport() throws IOException {
-    console.open("page=delivery");
+  private void closeDialog() {
+    browser.click("dialog button");
+    browser.awaitTrue("!location.search.includes('explain')");
+  }
+
+  private void explainShowsTheRestOfACaptionAndLeadsToTheRows() {
     explainLeadTime();
     browser.click("#panel-lead-time .explanation a");
     browser.awaitText("dialog[open] .total", ", the median of ");
-
-    console.openReport("acme");
-    explainLeadTime();
+    closeDialog();
   }
 
   private void explainLeadTime() {
@@ -127,7 +143,7 @@ abstract class PanelChecks {
 
   @Test
   void aPanelThatTimesOutKeepsItsPlaceAndOffersARetry() {
-    console.open("page=issues");
+    console.open("org=acme&page=search");
     browser.evaluate(
         """
         window.realFetch = fetch;
@@ -147,9 +163,7 @@ abstract class PanelChecks {
     browser.awaitText("#panel-dora .values", "Lead time");
   }
 
-  @Test
-  void ratesHaveCounts() {
-    console.open("page=delivery");
+  private void ratesHaveCounts() {
     assertThat(browser.texts("#panel-dora strong").get(0)).matches("[\\d.]+ a week");
     assertThat(browser.texts("#panel-dora .counts").get(2)).matches("\\d+ of \\d+ deployments");
     assertThat(browser.texts("#panel-dora .note")).isEmpty();
@@ -165,34 +179,55 @@ abstract class PanelChecks {
     browser.awaitText("#panel-dora", "'incidents' in the catalog");
     browser.awaitText("dialog .note", "Failures are unknown");
     assertThat(browser.texts("#panel-dora strong").get(2)).isEqualTo("–");
+    closeDialog();
+    aNumberLeadsToTheLineThatCountsAnEnvironment();
 
     console.openReport("calm");
     browser.awaitText("#panel-dora", "Failures are unknown");
   }
 
-  @Test
-  void onlyAPeriodThatHasNotEndedLooksUnfinished() {
-    String paleBars =
+  private void aNumberLeadsToTheLineThatCountsAnEnvironment() {
+    browser.awaitText("#panel-dora .warnings", "1 deployment went to “blue”");
+    browser.click("#panel-dora .warnings a");
+
+    browser.awaitText("#setup-environments [open]", "hookline catalog apply catalog.yaml");
+    assertThat(browser.texts("#setup-environments [open] pre").get(0))
+        .isEqualTo("organisation: calm\nproduction: [blue]");
+  }
+
+  private void aServiceLeadsToItsDeliveryPage() {
+    String service = browser.texts("#panel-services td a").get(0);
+    browser.click("#panel-services td a");
+
+    browser.awaitText("#scope", "service " + service);
+    browser.awaitText("h1", "Delivery");
+    browser.awaitTrue("document.forms.filters.service.value === '" + service + "'");
+  }
+
+  private List<String> paleBars() {
+    return browser.strings(
         """
         echarts.getInstanceByDom(document.querySelector("#panel-deployments hookline-chart"))
           .getOption().series[0].data.map(bar => bar.itemStyle?.opacity < 1)
-        """;
-    console.open("page=delivery");
-    List<String> pale = browser.strings(paleBars);
-    assertThat(pale).containsOnlyOnce("true").endsWith("true");
+        """);
+  }
+
+  private void theLastPeriodLooksUnfinished() {
+    assertThat(paleBars()).containsOnlyOnce("true").endsWith("true");
     assertThat(browser.texts("#panel-lead-time hookline-chart text")).containsOnlyOnce("so far");
     assertThat(browser.texts("#panel-lead-time tr.running:last-child")).hasSize(1);
     assertThat(browser.texts("#panel-dora .sparkline .running")).isNotEmpty();
+  }
 
+  @Test
+  void aPeriodThatHasEndedLooksFinished() {
     console.open("to=" + LocalDate.parse(console.to()).minusDays(3).with(DayOfWeek.MONDAY));
-    assertThat(browser.strings(paleBars)).containsOnly("false");
+    assertThat(paleBars()).containsOnly("false");
     assertThat(browser.texts("hookline-chart text")).doesNotContain("so far");
     assertThat(browser.texts(".running")).isEmpty();
   }
 
-  @Test
-  void theSlowestChangesAreBarsToScaleThatLeadToTheirPages() {
-    console.open("page=delivery");
+  private void theSlowestChangesAreBarsToScaleThatLeadToTheirPages() {
     browser.click(".bars .more");
 
     ResultTable table = read("slow-changes");
@@ -231,14 +266,6 @@ abstract class PanelChecks {
   }
 
   @Test
-  void titlesAndLoginsAreText() {
-    console.open("org=acme&page=pull-requests&explain=lead-time&entity=pull_request:11");
-
-    browser.awaitText("dialog table", HTML);
-    assertTitleIsText();
-  }
-
-  @Test
   void theReportShowsTheSameNumbersWithoutAServer() throws IOException {
     console.openReport("acme");
 
@@ -246,6 +273,7 @@ abstract class PanelChecks {
     assertThat(browser.texts("hookline-chart svg")).isNotEmpty();
     assertShown(Panels.all().get("dora"));
     assertTitleIsText();
+    explainLeadTime();
     assertThat(browser.texts("a[href^='?']")).as("links that need a console").isEmpty();
     assertThat(console.download("#panel-lead-time .csv", "hookline-lead-time.csv"))
         .startsWith("\ufeff\"Week\",\"Median (seconds)\"");

@@ -36,7 +36,7 @@ abstract class TableChecks {
   void theOrderAndTheFocusSurviveARefresh() {
     // The waiting times keep growing, so each refresh replaces the card.
     String card = "#panel-waiting-for-review ";
-    console.open("page=issues");
+    console.open("org=acme&page=search");
     browser.evaluate(
         "{ const real = setTimeout; setTimeout = (task, ms) => real(task, Math.min(ms, 1000)) }");
     browser.click("nav [data-page=pull-requests]");
@@ -142,21 +142,11 @@ abstract class TableChecks {
   }
 
   @Test
-  void aServiceLeadsToItsDeliveryPage() {
-    console.open("page=services");
-    String service = browser.texts("#panel-services td a").get(0);
-    browser.click("#panel-services td a");
-
-    browser.awaitText("#scope", "service " + service);
-    browser.awaitText("h1", "Delivery");
-    browser.awaitTrue("document.forms.filters.service.value === '" + service + "'");
-  }
-
-  @Test
   void hiddenPeopleAreNeitherInATableNorInItsFile() throws IOException {
     for (PeopleVisibility people : PeopleVisibility.values()) {
       console.open("page=search&explain=lead-time&entity=pull_request:11&org=acme", people);
       browser.awaitText("dialog table", "opened");
+      assertThat(browser.texts("img[src=x], a[href^=javascript]")).isEmpty();
       String file = console.download("dialog .csv", "hookline-events.csv");
 
       assertThat(List.of(browser.texts("dialog table").get(0), file))

@@ -34,7 +34,7 @@ abstract class TraceChecks {
   }
 
   @Test
-  void aChangeDrawsItsWaitsToScale() throws IOException {
+  void aChangeDrawsItsWaitsToScaleAndLeadsOn() throws IOException {
     console.open(change(1));
 
     assertThat(browser.texts(".answer").get(0)).startsWith("Live in cart and web");
@@ -48,15 +48,18 @@ abstract class TraceChecks {
     assertThat(box(".axis .weekend", "width")).isCloseTo(2 * day, within(1.0));
     assertThat(weekendAfterReady()).isCloseTo(day * 61.5 / 24, within(1.0));
     console.assertAccessibleInBothThemes();
+    assertNoUuid();
+    linksLeadToItsDeploymentItsIncidentAndItsEvents();
+  }
 
+  @Test
+  void aWaitThatHasNotEndedReachesTheEndOfTheAxis() {
     console.open(change(4) + "&tz=Asia/Tokyo");
     assertThat(browser.texts(".answer").get(0)).contains("22:00");
     assertThat(box(".running.bar[style]", "right")).isCloseTo(box(".axis", "right"), within(1.0));
   }
 
-  @Test
-  void linksLeadFromAChangeToItsDeploymentItsIncidentAndItsEvents() {
-    console.open(change(1));
+  private void linksLeadToItsDeploymentItsIncidentAndItsEvents() {
     follow(".timeline li:nth-last-child(2) a", "Deployment of web");
     assertNoUuid();
     assertThat(browser.texts("#trace-corrections pre").get(0)).contains("web, failed: false");

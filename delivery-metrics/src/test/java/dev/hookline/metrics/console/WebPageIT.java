@@ -198,7 +198,7 @@ class WebPageIT {
           "import('./url.js').then(url => url.navigate(url.link({ page: '%s' })))".formatted(page));
       assertThat(browser.evaluate("location.search").asText()).startsWith("?page=pipeline&");
     }
-    console.open("page=people-and-agents");
+    console.open("org=nobody&page=people-and-agents");
     assertThat(browser.texts("nav [aria-current]")).containsExactly("Pull requests");
   }
 
@@ -213,14 +213,14 @@ class WebPageIT {
           SELECT arrayJoin(['acme', 'calm']) AS org, now64(3) - if(org = 'acme', 300, 10) AS current_at""");
       run(scope.formatted("'failed', 'a bug about octocat', 1"));
 
-      console.open("org=acme");
+      console.open("org=acme&page=search");
       browser.awaitText("#data-warnings", "behind: they may lack events since 20");
       browser.awaitText("#data-warnings", "stay as they were: a bug about octocat");
       console.assertAccessible();
-      console.open("org=acme", PeopleVisibility.HIDDEN);
+      console.open("org=acme&page=search", PeopleVisibility.HIDDEN);
       browser.awaitText("#data-warnings", "ci/github/0 in acme cannot be computed");
       assertThat(browser.texts("#data-warnings").get(0)).doesNotContain("octocat");
-      console.open("org=calm");
+      console.open("org=calm&page=search");
       browser.awaitTrue("document.querySelector('#completeness[data-level]')");
       assertThat(browser.texts("#data-warnings")).containsExactly("");
     } finally {
@@ -271,17 +271,6 @@ class WebPageIT {
     browser.click("#setup-workflows .snippet button");
     assertThat(browser.evaluate("getSelection().toString()").asText())
         .startsWith("organisation: umbrella\ndeployments:\n  - {by: workflow, repository:");
-  }
-
-  @Test
-  void aNumberLeadsToTheLineThatCountsAnEnvironment() {
-    console.open("org=calm");
-    browser.awaitText("#panel-dora .warnings", "1 deployment went to “blue”");
-    browser.click("#panel-dora .warnings a");
-
-    browser.awaitText("#setup-environments [open]", "hookline catalog apply catalog.yaml");
-    assertThat(browser.texts("#setup-environments [open] pre").get(0))
-        .isEqualTo("organisation: calm\nproduction: [blue]");
   }
 
   @Test
