@@ -2,13 +2,12 @@ package dev.hookline.importer;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
-import dev.hookline.contract.ContentType;
 import dev.hookline.contract.EventIdentity;
-import dev.hookline.provider.json.FieldReader;
 import dev.hookline.schema.EventLoader;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -39,11 +38,10 @@ public final class StoringGateway implements AutoCloseable {
   private void store(HttpExchange exchange, EventLoader events) throws IOException {
     try (exchange) {
       Headers headers = exchange.getRequestHeaders();
-      byte[] bytes = exchange.getRequestBody().readAllBytes();
-      String body = new String(bytes, UTF_8);
+      String body = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
       requests.add(new Request(headers, body));
       if (exchange.getRequestURI().getPath().contains("/git/")) {
-        String type = FieldReader.readFirst(ContentType.JSON, bytes, "type").orElseThrow();
+        String type = new ObjectMapper().readTree(body).get("type").asText();
         String id = headers.getFirst("X-Request-Id");
         events.add(new EventIdentity("acme", "git", id), type, body, Instant.now());
       } else {

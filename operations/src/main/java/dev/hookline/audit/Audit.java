@@ -101,11 +101,6 @@ public final class Audit {
     this.progress = progress;
   }
 
-  /** Returns a copy of this audit that waits through the given sleeper. */
-  public Audit withSleeper(Sleeper other) {
-    return new Audit(connections, check, since, timeout, other, progress);
-  }
-
   /** Audits the job's tables, but not the users' or the application's, so it needs no worker. */
   public AuditReport runOnEvents() throws InterruptedException {
     return auditEvents(new WaitBudget(timeout, sleeper)).report();
@@ -114,6 +109,11 @@ public final class Audit {
   /** Like {@link #run(Consumer)}, for a caller that needs only the final report. */
   public AuditReport run() throws InterruptedException {
     return run(events -> {});
+  }
+
+  /** Returns a copy of this audit that waits through the given sleeper. */
+  public Audit withSleeper(Sleeper other) {
+    return new Audit(connections, check, since, timeout, other, progress);
   }
 
   /**
