@@ -142,7 +142,7 @@ class ContinuousAuditIT extends AuditedLog {
         new ContinuousAudit(
             connections, Optional.empty(), () -> progress, NEVER_DUE, 100, new FakeSleeper())) {
       assertThat(audit.poll().orElseThrow().coverage().completeUntil()).contains(Instant.EPOCH);
-      assertThat(status().problems()).anyMatch(line -> line.contains("audited_own.actions"));
+      assertThat(status().problems()).anyMatch(line -> line.contains("migrated_own.actions"));
       updater.poll();
       // This worker goes on reporting the table as complete, and repairs nothing.
       progress.add(

@@ -177,7 +177,7 @@ class CurrentStateIT {
           .containsExactlyInAnyOrderElementsOf(expected);
       for (int analyzer = 0; analyzer <= 1; analyzer++) {
         String filtered =
-            "SELECT count() FROM hookline_own.orders_current WHERE %s < 100 SETTINGS enable_analyzer = %d";
+            "SELECT count() FROM migrated_own.orders_current WHERE %s < 100 SETTINGS enable_analyzer = %d";
         assertThat(shop.run(filtered.formatted(column, analyzer)))
             .as("a condition brings no old state back, " + when)
             .containsExactly(Long.toString(expected.stream().filter(cents -> cents < 100).count()));
