@@ -4,7 +4,8 @@ import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.contract.EventIdentity;
 import dev.hookline.model.ObjectTypes;
-import dev.hookline.provider.EventLoader;
+import dev.hookline.provider.Bodies;
+import dev.hookline.schema.EventLoader;
 import dev.hookline.simulator.acme.OrganisationHistory;
 import dev.hookline.simulator.organisation.Webhook;
 import java.time.Duration;
@@ -14,7 +15,6 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
 import java.util.StringJoiner;
-import java.util.function.Consumer;
 
 /**
  * Generates and stores two years of an organisation's history. The simulator produces the history
@@ -50,7 +50,7 @@ final class GeneratedHistory {
   private static final int JOBS_PER_BUILD = 6;
 
   private static final String SEED_PREFIX = "seed_";
-  private static final int CHARACTERS_PER_INSERT = 16_000_000;
+  private static final int EVENTS_PER_INSERT = 5_000;
   private static final Set<String> NAME_COLUMNS =
       Set.of(
           "event_id",
@@ -80,10 +80,12 @@ final class GeneratedHistory {
     long copies = Math.max(MIN_COPIES, (approximateEvents - 1) / MAX_SEED_EVENTS + 1);
     List<String> tables = new ArrayList<>(List.of("normalized_events"));
     ObjectTypes.all().forEach(type -> tables.add(type.table()));
+    insertSeed(approximateEvents / copies);
     for (String table : tables) {
       writer.execute(Sql.of("CREATE TABLE %s%2$s AS %2$s".formatted(SEED_PREFIX, table)));
+      writer.execute(Sql.of("INSERT INTO %s%2$s SELECT * FROM %2$s".formatted(SEED_PREFIX, table)));
+      writer.execute(Sql.of("TRUNCATE TABLE " + table));
     }
-    insertSeed(approximateEvents / copies);
     tables.forEach(table -> copy(table, copies));
   }
 
@@ -93,20 +95,19 @@ final class GeneratedHistory {
             .span(SPAN)
             .size(SEED_PEOPLE, SEED_REPOSITORIES)
             .events(count, JOBS_PER_BUILD);
-    EventLoader rows = new EventLoader();
-    Consumer<String> intoSeed =
-        insert -> writer.text(insert.replaceFirst("INSERT INTO ", "$0" + SEED_PREFIX), "TSV");
-    for (Iterator<Webhook> webhooks = history.webhooks().iterator(); webhooks.hasNext(); ) {
+    EventLoader rows = new EventLoader(writer);
+    Iterator<Webhook> webhooks = history.webhooks().iterator();
+    for (int number = 1; webhooks.hasNext(); number++) {
       Webhook webhook = webhooks.next();
       EventIdentity identity = new EventIdentity(ORG, webhook.source(), webhook.deliveryId());
       rows.add(
-          EventLoader.normalize(
+          Bodies.normalize(
               identity, webhook.eventType(), webhook.body(), webhook.at().plusSeconds(1)));
-      if (rows.length() > CHARACTERS_PER_INSERT) {
-        rows.flush(intoSeed);
+      if (number % EVENTS_PER_INSERT == 0) {
+        rows.flush();
       }
     }
-    rows.flush(intoSeed);
+    rows.flush();
   }
 
   private void copy(String table, long copies) {
