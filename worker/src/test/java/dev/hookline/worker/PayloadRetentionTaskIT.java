@@ -11,7 +11,7 @@ import dev.hookline.maintenance.erasure.Term;
 import dev.hookline.outbox.OutboxConfig;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.standalone.servers.ServerType;
-import dev.hookline.tables.typed.Shop;
+import dev.hookline.tables.typed.OrdersTable;
 import dev.hookline.testsupport.junit.ServersExtension;
 import dev.hookline.testsupport.proxy.ClickHouseProxy;
 import java.io.IOException;
@@ -109,7 +109,7 @@ class PayloadRetentionTaskIT {
 
   @Test
   void aPayloadStaysUntilItsTypedRowExists(@TempDir Path folder) throws IOException {
-    Shop shop = Shop.create(writer, folder);
+    OrdersTable shop = OrdersTable.create(writer, folder);
     shop.store("e1", "{\"cents\": 7}");
     run("ALTER TABLE typed_orders DROP COLUMN string_street");
     shop.store("custom-other", "paid", "other", 0, 0, "{}");
@@ -118,14 +118,13 @@ class PayloadRetentionTaskIT {
     assertThat(run("SELECT event_id FROM normalized_events WHERE payload_expired"))
         .containsExactly("other");
 
-    shop.apply(Shop.FILE);
+    shop.apply(OrdersTable.FILE);
     shop.store("e2", "{\"cents\": 5}");
     expire();
 
     assertThat(payloads("normalized_events"))
         .containsExactly("e1,none,1", "e2,none,1", "other,none,1");
     assertThat(shop.read("cents")).containsExactly("7", "5");
-    shop.drop();
   }
 
   /** The erasure came first, and a restore or a replay has brought the payload back. */
@@ -133,7 +132,7 @@ class PayloadRetentionTaskIT {
   @ValueSource(booleans = {true, false})
   void anErasedTextDoesNotOutliveItsPayload(boolean restoresTheTableLast, @TempDir Path folder)
       throws IOException {
-    Shop shop = Shop.create(writer, folder);
+    OrdersTable shop = OrdersTable.create(writer, folder);
     erasures.add(List.of(new Term("ann@example.com", false, "given")));
     shop.store("e1", "{\"cents\": 7, \"buyer\": \"ann@example.com\", \"street\": \"Elm\"}");
     shop.store("e2", "{\"cents\": 5, \"buyer\": \"bob@example.com\", \"street\": \"Oak\"}");
@@ -150,7 +149,6 @@ class PayloadRetentionTaskIT {
 
     assertThat(payloads("normalized_events")).containsExactly("e1,none,1", "e2,none,1");
     assertThat(shop.read("cents, street")).containsExactly("7 NULL", "5 Oak");
-    shop.drop();
   }
 
   /** Runs two rounds in a row, as two workers would. */

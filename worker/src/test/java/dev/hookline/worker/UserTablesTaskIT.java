@@ -6,14 +6,13 @@ import static org.awaitility.Awaitility.await;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.standalone.servers.ServerType;
-import dev.hookline.tables.typed.Shop;
+import dev.hookline.tables.typed.OrdersTable;
 import dev.hookline.testsupport.junit.ServersExtension;
 import dev.hookline.testsupport.proxy.ClickHouseProxy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -27,16 +26,11 @@ class UserTablesTaskIT {
   private static final String SUM = "SELECT count(), sum(cents) FROM migrated_own.orders";
 
   @TempDir Path folder;
-  private Shop shop;
+  private OrdersTable shop;
 
   @BeforeEach
   void create() throws IOException {
-    shop = Shop.create(MigratedDatabase.empty(STACK.clickHouse()).writer(), folder);
-  }
-
-  @AfterEach
-  void drop() {
-    shop.drop();
+    shop = OrdersTable.create(MigratedDatabase.empty(STACK.clickHouse()).writer(), folder);
   }
 
   @Test
@@ -73,8 +67,8 @@ class UserTablesTaskIT {
 
   @Test
   void aSlowTableHoldsUpNoOtherTableAndIsNotStartedTwice() throws IOException {
-    Files.writeString(folder.resolve("blocked.yaml"), Shop.FILE);
-    shop.apply(Shop.FILE);
+    Files.writeString(folder.resolve("blocked.yaml"), OrdersTable.FILE);
+    shop.apply(OrdersTable.FILE);
     shop.run(
         """
         CREATE MATERIALIZED VIEW slow ENGINE = Null AS SELECT org FROM typed_blocked

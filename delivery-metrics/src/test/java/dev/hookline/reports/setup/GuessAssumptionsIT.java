@@ -13,11 +13,12 @@ import dev.hookline.factstore.StoredCatalog;
 import dev.hookline.model.Push;
 import dev.hookline.panels.PeopleVisibility;
 import dev.hookline.panels.ResultTable;
-import dev.hookline.provider.EventLoader;
+import dev.hookline.provider.Bodies;
 import dev.hookline.reports.panel.PanelFilter;
 import dev.hookline.reports.panel.PanelReader;
 import dev.hookline.reports.panel.Panels;
 import dev.hookline.reports.panel.WarningReader.Warning;
+import dev.hookline.schema.EventLoader;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.testsupport.docs.Checkout;
@@ -42,7 +43,7 @@ class GuessAssumptionsIT {
   private static final YAMLMapper YAML = new YAMLMapper();
   private static final Instant NOW = Instant.parse("2026-10-31T00:00:00Z");
   private static final String FLUX_CASE =
-      "delivery-metrics/src/test/resources/cases/providers/flux-one-repository-for-all.json";
+      "delivery-metrics/src/test/resources/cases/flux-one-repository-for-all.json";
   private static final String LEAD_HOURS =
       "SELECT round(medianExact(lead_seconds) / 3600) FROM v_changes WHERE org = {org:String} AND counted";
 
@@ -57,15 +58,15 @@ class GuessAssumptionsIT {
       }
     }
     Path file = Checkout.root().resolve(FLUX_CASE);
-    EventLoader events = new EventLoader();
+    EventLoader events = database.events();
     int id = 0;
     for (JsonNode delivery : YAML.readTree(file.toFile()).path("deliveries")) {
       EventIdentity identity =
           new EventIdentity("flux", delivery.path("source").asText(), "e" + id++);
       byte[] body = delivery.path("body").toString().getBytes(UTF_8);
-      events.add(EventLoader.normalize(identity, delivery.path("event").asText(), body, NOW));
+      events.add(Bodies.normalize(identity, delivery.path("event").asText(), body, NOW));
     }
-    events.flush(sql -> database.writer().text(sql, "TSV"));
+    events.flush();
     FactStore.updateAll(database.writer());
   }
 
