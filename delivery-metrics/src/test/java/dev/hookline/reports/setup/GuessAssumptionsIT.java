@@ -48,6 +48,7 @@ class GuessAssumptionsIT {
       "SELECT round(medianExact(lead_seconds) / 3600) FROM v_changes WHERE org = {org:String} AND counted";
 
   private static MigratedDatabase database;
+  private static FactStore facts;
 
   @BeforeAll
   static void insertObjects() throws IOException {
@@ -67,7 +68,8 @@ class GuessAssumptionsIT {
       events.add(Bodies.normalize(identity, delivery.path("event").asText(), body, NOW));
     }
     events.flush();
-    FactStore.updateAll(database.writer());
+    facts = new FactStore(database.writer());
+    updateFacts();
   }
 
   @Test
@@ -178,7 +180,7 @@ class GuessAssumptionsIT {
         FROM numbers(6)
         """;
     database.writer().execute(Sql.of(fetch).bind("prefix", Push.FETCHED_COMMITS_PREFIX));
-    FactStore.updateAll(database.writer());
+    updateFacts();
 
     assertThat(value("gitea", LEAD_HOURS)).isEqualTo("73");
     assertThat(warnings("gitea", "dora")).noneMatch(text -> text.contains("Gitea"));
@@ -219,7 +221,14 @@ class GuessAssumptionsIT {
     String insert =
         "INSERT INTO catalogs (org, document, version) SELECT {org:String}, {json:String}, 2";
     database.writer().execute(Sql.of(insert).bind("org", org).bind("json", catalog.toString()));
-    FactStore.updateAll(database.writer());
+    updateFacts();
+  }
+
+  /** The tests share one store, because a new one would compute all organisations again. */
+  private static void updateFacts() {
+    facts.update();
+    facts.updateLarge();
+    assertThat(facts.failedScopes()).isZero();
   }
 
   private static List<Assumption> words(String org, String id) {
