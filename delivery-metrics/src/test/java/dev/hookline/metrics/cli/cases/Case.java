@@ -99,21 +99,20 @@ record Case(String name, String org, JsonNode json) {
   }
 
   /**
-   * Returns each event up to three times, and up to three days late. The first delivery of an event
-   * without a time in its payload is not delayed, because its time of receipt is its event time.
+   * Returns each event twice, and up to three days late. The first delivery of an event without a
+   * time in its payload is not delayed, because its time of receipt is its event time.
    */
   List<NormalizedEvent> lateEvents(Random random) throws IOException {
     List<NormalizedEvent> events = new ArrayList<>();
     for (Webhook webhook : webhooks()) {
       NormalizedEvent onTime = event(org, webhook, 0);
-      if (webhook.source().equals("api")) {
-        // Reports to the API are ordered by their receipt, so a delay would change them.
+      EventTimeSource time = onTime.time().source();
+      if (webhook.source().equals("api") || time == EventTimeSource.FUTURE) {
+        // The time of receipt orders reports to the API, and replaces a time in the future.
         events.add(onTime);
-        continue;
-      }
-      boolean hasTime = onTime.time().source() == EventTimeSource.PAYLOAD;
-      events.add(hasTime ? event(org, webhook, random.nextInt(MAX_DELAY_SECONDS)) : onTime);
-      for (int repeats = random.nextInt(3); repeats > 0; repeats--) {
+      } else {
+        boolean hasTime = time == EventTimeSource.PAYLOAD;
+        events.add(hasTime ? event(org, webhook, random.nextInt(MAX_DELAY_SECONDS)) : onTime);
         events.add(event(org, webhook, random.nextInt(MAX_DELAY_SECONDS)));
       }
     }
