@@ -101,7 +101,7 @@ public final class WebhookNormalizer implements Normalizer {
       byte[] stored = Payload.of(record.body(), body.json(), record.contentType()).json();
       Fields fields =
           isUnchanged(body.json(), stored)
-              ? body.fields()
+              ? body.allOrNoFields()
               : readFields(body.json(), stored, provider.requiredFields(record.eventType()));
       return provider.extract(record.eventType(), fields).time();
     } catch (MalformedBodyException | RuntimeException e) {

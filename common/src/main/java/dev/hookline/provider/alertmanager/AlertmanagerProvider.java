@@ -10,6 +10,7 @@ import dev.hookline.provider.LabelValidator;
 import dev.hookline.provider.NormalizedEvent.Credit;
 import dev.hookline.provider.NormalizedEvent.Subject;
 import dev.hookline.provider.ParsedEvent;
+import dev.hookline.provider.RequestHeaders;
 import dev.hookline.provider.json.Fields;
 import dev.hookline.provider.json.ParsedBody;
 import dev.hookline.provider.json.PathTree;
@@ -28,10 +29,16 @@ public final class AlertmanagerProvider extends BearerTokenProvider {
   public static final String NAME = "alertmanager";
 
   private static final String STATUS = "status";
+  private static final PathTree GATEWAY_FIELDS = NotifiedAlert.withAlerts(STATUS);
 
   @Override
   public String name() {
     return NAME;
+  }
+
+  @Override
+  public PathTree gatewayFields(RequestHeaders headers) {
+    return GATEWAY_FIELDS;
   }
 
   /**

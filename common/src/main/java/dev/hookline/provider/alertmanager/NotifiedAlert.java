@@ -16,21 +16,25 @@ import java.util.Optional;
  */
 record NotifiedAlert(Fields fields) {
 
-  static final PathTree FIELDS =
-      PathTree.of(List.of("status", "truncatedAlerts"))
-          .withElements(
-              "alerts",
-              List.of(
-                  "status",
-                  "fingerprint",
-                  "startsAt",
-                  "endsAt",
-                  "generatorURL",
-                  "labels",
-                  "labels.alertname",
-                  "labels.severity",
-                  "annotations.summary"),
-              alert -> true);
+  static final PathTree FIELDS = withAlerts("truncatedAlerts");
+
+  /** Selects a top-level field and the alerts. */
+  static PathTree withAlerts(String field) {
+    return PathTree.of(List.of(field))
+        .withElements(
+            "alerts",
+            List.of(
+                "status",
+                "fingerprint",
+                "startsAt",
+                "endsAt",
+                "generatorURL",
+                "labels",
+                "labels.alertname",
+                "labels.severity",
+                "annotations.summary"),
+            alert -> true);
+  }
 
   static List<NotifiedAlert> allOf(Fields notification) {
     return notification.elements("alerts").stream().map(NotifiedAlert::new).toList();

@@ -175,7 +175,7 @@ public class CustomProvider implements Provider {
         .flatMap(
             field ->
                 TimestampTolerance.check(
-                    field, delivery.headers(), body::fields, delivery.receivedAt()));
+                    field, delivery.headers(), body::allOrNoFields, delivery.receivedAt()));
   }
 
   @Override
@@ -186,7 +186,7 @@ public class CustomProvider implements Provider {
   @Override
   public Identification identify(Delivery delivery, ParsedBody body) {
     RequestHeaders headers = delivery.headers();
-    Fields fields = body.fields();
+    Fields fields = body.allOrNoFields();
     Optional<String> givenId = readId(headers, fields);
     Optional<String> challenge = echo.flatMap(field -> field.read(headers, () -> fields));
     if (givenId.isEmpty() && challenge.isPresent()) {

@@ -25,7 +25,7 @@ final class GitObjects {
   static final String DEFAULT_BRANCH = "repository.default_branch";
 
   static final PathTree FIELDS =
-      PathTree.of(List.of("type", "at", "tip", "repository.id", "repository.name", DEFAULT_BRANCH))
+      PathTree.of(List.of("at", "tip", "repository.id", "repository.name", DEFAULT_BRANCH))
           .withElements(
               "commits",
               List.of(

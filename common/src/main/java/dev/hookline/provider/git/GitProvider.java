@@ -12,6 +12,7 @@ import dev.hookline.provider.NormalizedEvent.Credit;
 import dev.hookline.provider.NormalizedEvent.Subject;
 import dev.hookline.provider.OutgoingWebhook;
 import dev.hookline.provider.ParsedEvent;
+import dev.hookline.provider.RequestHeaders;
 import dev.hookline.provider.json.Fields;
 import dev.hookline.provider.json.ParsedBody;
 import dev.hookline.provider.json.PathTree;
@@ -34,10 +35,16 @@ public final class GitProvider extends HubSignatureProvider {
 
   private static final String TYPE = "type";
   private static final String DELIVERY = "X-Request-Id";
+  private static final PathTree GATEWAY_FIELDS = PathTree.of(List.of(TYPE, "at"));
 
   @Override
   public String name() {
     return NAME;
+  }
+
+  @Override
+  public PathTree gatewayFields(RequestHeaders headers) {
+    return GATEWAY_FIELDS;
   }
 
   @Override

@@ -35,6 +35,8 @@ public final class FieldReader {
   /** Null except in {@link #parse}. */
   private final @Nullable Map<String, Optional<String>> firstValues;
 
+  private boolean isDecodable = true;
+
   private FieldReader(
       byte[] json, JsonParser parser, @Nullable Map<String, Optional<String>> firstValues) {
     this.firstValues = firstValues;
@@ -80,10 +82,10 @@ public final class FieldReader {
         contentType,
         body,
         (json, parser) -> {
-          ParsedBody parsed = new ParsedBody(contentType, json, new Fields(), new HashMap<>());
-          new FieldReader(json, parser, parsed.firstValues())
-              .readObject(paths.root(), parsed.fields());
-          return parsed;
+          Fields fields = new Fields();
+          FieldReader reader = new FieldReader(json, parser, new HashMap<>());
+          reader.readObject(paths.root(), fields);
+          return new ParsedBody(contentType, json, fields, reader.firstValues, reader.isDecodable);
         });
   }
 
@@ -205,6 +207,7 @@ public final class FieldReader {
           && json[i] == (byte) 0xED
           && i + 1 < limit
           && json[i + 1] >= (byte) 0xA0) {
+        isDecodable = false;
         return true;
       }
       i += json[i] == '\\' ? 1 : 0;

@@ -8,12 +8,15 @@ import java.util.Optional;
  * What the gateway has read from a well-formed body, with {@link FieldReader#parse}.
  *
  * @param json the body itself, or the decoded {@code payload} field of a form
+ * @param isDecodable false if a selected string has an encoded surrogate, on which {@link
+ *     FieldReader#read} fails; {@code fields} then lacks only that string
  */
 public record ParsedBody(
     ContentType contentType,
     byte[] json,
     Fields fields,
-    Map<String, Optional<String>> firstValues) {
+    Map<String, Optional<String>> firstValues,
+    boolean isDecodable) {
 
   /**
    * Returns the first value of a selected top-level field, or empty if it is not a string. If a
@@ -22,5 +25,10 @@ public record ParsedBody(
    */
   public Optional<String> first(String name) {
     return firstValues.getOrDefault(name, Optional.empty());
+  }
+
+  /** Returns the fields if all could be decoded, and otherwise none. */
+  public Fields allOrNoFields() {
+    return isDecodable ? fields : new Fields();
   }
 }

@@ -37,7 +37,8 @@ public final class StandardWebhooksProvider extends CustomProvider {
               "type", "type"));
 
   private static final String TIME_FIELD = "timestamp";
-  private static final PathTree REQUIRED_FIELDS = PathTree.of(List.of("type", TIME_FIELD));
+  private static final PathTree REQUIRED_FIELDS = PathTree.of(List.of(TIME_FIELD));
+  private static final PathTree GATEWAY_FIELDS = PathTree.of(List.of("type", TIME_FIELD));
 
   public StandardWebhooksProvider() {
     super(NAME, DESCRIPTION);
@@ -51,7 +52,7 @@ public final class StandardWebhooksProvider extends CustomProvider {
 
   @Override
   public PathTree gatewayFields(RequestHeaders headers) {
-    return REQUIRED_FIELDS;
+    return GATEWAY_FIELDS;
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.hookline.provider.custom;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,11 +9,15 @@ import dev.hookline.contract.ContentHash;
 import dev.hookline.contract.ContentType;
 import dev.hookline.contract.EventIdentity;
 import dev.hookline.contract.WebhookRecord;
+import dev.hookline.provider.Delivery;
+import dev.hookline.provider.Identification;
+import dev.hookline.provider.RequestHeaders;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -40,6 +45,20 @@ class CustomProviderTest {
 
     assertThat(complete.retriesDiffer()).isTrue();
     assertThat(mistyped.retriesDiffer()).isFalse();
+  }
+
+  /** A retry must get the id that earlier releases gave to the first attempt. */
+  @Test
+  void anEncodedSurrogateInAnyDescribedFieldMakesAllOfThemAbsent() throws IOException {
+    CustomProvider provider = withId("['header:X-Id', order], time: at");
+    RequestHeaders headers = name -> Optional.of("d5").filter(any -> name.equals("X-Id"));
+    byte[] body = "{\"order\":1,\"at\":\"\355\240\200\"}".getBytes(ISO_8859_1);
+
+    Identification result =
+        provider.identify(
+            new Delivery("acme", "custom-shop", headers, body, Instant.EPOCH), ContentType.JSON);
+
+    assertThat(((Identification.Identified) result).eventId()).isEqualTo("d5:");
   }
 
   private CustomProvider withId(String id) throws IOException {

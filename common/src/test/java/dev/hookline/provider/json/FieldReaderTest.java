@@ -9,11 +9,13 @@ import com.sun.management.ThreadMXBean;
 import dev.hookline.contract.ContentType;
 import dev.hookline.contract.JsonBody;
 import dev.hookline.contract.MalformedBodyException;
+import dev.hookline.provider.Providers;
 import java.lang.management.ManagementFactory;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class FieldReaderTest {
@@ -73,6 +75,19 @@ class FieldReaderTest {
 
     assertThat(FieldReader.parse(ContentType.JSON, body, REQUIRED_FIELDS).fields().number("n"))
         .hasValue(1);
+  }
+
+  /**
+   * The job rejects a record with such bytes in a field that it reads, so it must not read these.
+   */
+  @ParameterizedTest
+  @CsvSource({"git, type", "alertmanager, status", "standard-webhooks, type"})
+  void theJobSkipsAFieldThatOnlyTheGatewayNeeds(String source, String field)
+      throws MalformedBodyException {
+    byte[] body = ("{\"" + field + "\":\"\355\240\200\"}").getBytes(ISO_8859_1);
+    PathTree paths = Providers.find(source).orElseThrow().requiredFields("unknown");
+
+    assertThat(FieldReader.read(ContentType.JSON, body, paths).string(field)).isEmpty();
   }
 
   @Test
