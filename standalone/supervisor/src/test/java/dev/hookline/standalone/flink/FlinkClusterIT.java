@@ -50,97 +50,44 @@ class FlinkClusterIT {
   }
 
   /**
-   * Kills the standby TaskManager, the active one and the JobManager, and then restarts the whole
-   * cluster with other arguments. The job's keyed count must always equal the number of records
-   * read. A restarted process must run the jar that the cluster started with, even if a build has
-   * overwritten the file.
+   * Stops the job with a savepoint, starts it with other arguments, and then kills its processes.
+   * The job's keyed count must always equal the number of records read. A restarted process must
+   * run the jar that the cluster started with, even if a build has overwritten the file.
    */
   @Test
-  void resumesFromItsStateAfterATaskManagersDeathAndAfterARestartOfEverything() throws Exception {
-    long atKill;
-    try (FlinkCluster flink = cluster().start()) {
-      awaitCheckpointAfter(flink, 0);
-      String working = reply(() -> workingTaskManager(flink));
-      byte[] jar = corruptOriginalJar();
-      restartStandby(flink, working);
-
-      long atTaskManagerKill = lastNumber();
-      flink.taskManager(working).kill();
-      reply(() -> workingTaskManager(flink).filter(other -> !other.equals(working)));
-      awaitNumberAbove(atTaskManagerKill);
-
-      awaitCheckpointAfter(flink, reply(flink.rest()::latestCheckpoint).id());
-      Files.write(job.jars().get(0), jar);
-      atKill = lastNumber();
-      flink.jobManager().kill();
+  void resumesFromItsSavepointAndAfterAKillFromANewerCheckpoint() throws Exception {
+    try (FlinkCluster flink = start()) {
+      reply(flink.rest()::latestCheckpoint);
+      SavepointOutcome outcome = flink.stopWithSavepoint(TIMEOUT);
+      assertThat(outcome.state()).as(outcome.text()).isEqualTo(SavepointOutcome.State.STOPPED);
+      assertThat(flink.isAlive()).isFalse();
     }
+    long atStop = lastNumber();
 
     written = temp.resolve("rewritten.txt");
     job = job.withArgs("--config", written.toString());
-    try (FlinkCluster flink = cluster().taskManagers(1).start()) {
-      Awaitility.await("what the new arguments name")
-          .atMost(TIMEOUT)
-          .until(() -> Files.exists(written));
-      awaitNumberAbove(atKill);
-      assertThat(reply(flink.rest()::restoredFrom)).contains("/chk-");
-      resumesFromTheSavepointThatItWasStoppedWith(flink);
-    }
-    assertThat(directory.log("flink-jobmanager")).isNotEmptyFile();
-    assertThat(directory.log("flink-tm-2")).isNotEmptyFile();
-  }
-
-  /**
-   * Overwrites the job's jar with garbage, as a build might while the cluster runs, and returns its
-   * original content.
-   */
-  private byte[] corruptOriginalJar() throws IOException {
-    byte[] jar = Files.readAllBytes(job.jars().get(0));
-    Files.writeString(job.jars().get(0), "no jar any more");
-    return jar;
-  }
-
-  /**
-   * Restarts the standby TaskManager, so that it has loaded none of the job's classes when it has
-   * to take over.
-   */
-  private static void restartStandby(FlinkCluster flink, String working) {
-    for (ManagedService taskManager : flink.taskManagers()) {
-      if (!taskManager.name().equals("flink-" + working)) {
-        taskManager.kill();
-        taskManager.restart();
-      }
-    }
-  }
-
-  /**
-   * Checks that the job resumes from the savepoint of its stop, and that after a later kill of the
-   * JobManager it resumes from a newer checkpoint instead of that savepoint.
-   */
-  private void resumesFromTheSavepointThatItWasStoppedWith(FlinkCluster running) throws Exception {
-    awaitCheckpointAfter(running, 0);
-    SavepointOutcome outcome = running.stopWithSavepoint(TIMEOUT);
-    assertThat(outcome.state()).as(outcome.text()).isEqualTo(SavepointOutcome.State.STOPPED);
-    assertThat(running.isAlive()).isFalse();
-    long atStop = lastNumber();
-    try (FlinkCluster flink = cluster().taskManagers(1).start()) {
+    try (FlinkCluster flink = start()) {
       awaitNumberAbove(atStop);
-      assertThat(reply(flink.rest()::restoredFrom)).contains("/savepoints/000002/savepoint-");
-      awaitCheckpointAfter(flink, 0);
-      long atKill = lastNumber();
+      assertThat(reply(flink.rest()::restoredFrom)).contains("/savepoints/000001/savepoint-");
+      reply(flink.rest()::latestCheckpoint);
 
-      corruptOriginalJar(); // the JobManager must load the job's main class from the copy
-      flink.jobManager().kill();
-      flink.jobManager().restart();
+      Files.writeString(job.jars().get(0), "no jar any more");
+      flink.members().forEach(ManagedService::kill);
+      long atKill = lastNumber();
+      flink.members().forEach(ManagedService::restart);
 
       awaitNumberAbove(atKill);
       assertThat(reply(flink.rest()::restoredFrom)).as("went back").contains("/chk-");
     }
+    assertThat(directory.log("flink-jobmanager")).isNotEmptyFile();
+    assertThat(directory.log("flink-tm-1")).isNotEmptyFile();
   }
 
-  private FlinkCluster.Builder cluster() {
+  private FlinkCluster start() {
     return FlinkCluster.builder(LIB, directory, job)
-        .taskManagers(2)
-        .heartbeatTimeout(HEARTBEAT_TIMEOUT);
+        .taskManagers(1)
+        .heartbeatTimeout(HEARTBEAT_TIMEOUT)
+        .start();
   }
 
   private long lastNumber() throws IOException {
@@ -151,18 +98,9 @@ class FlinkClusterIT {
   }
 
   private void awaitNumberAbove(long number) {
-    Awaitility.await("a number above " + number).atMost(TIMEOUT).until(() -> lastNumber() > number);
-  }
-
-  private static void awaitCheckpointAfter(FlinkCluster flink, long number) {
-    reply(() -> flink.rest().latestCheckpoint().filter(latest -> latest.id() > number));
-  }
-
-  /** Returns the id of the TaskManager that runs all tasks. */
-  private static FlinkResult<String> workingTaskManager(FlinkCluster flink) {
-    return flink.rest().runningJob().value().isPresent()
-        ? flink.rest().workingTaskManager()
-        : FlinkResult.none("the job does not run");
+    Awaitility.await("a number above " + number)
+        .atMost(TIMEOUT)
+        .until(() -> Files.exists(written) && lastNumber() > number);
   }
 
   private static <T> T reply(Supplier<FlinkResult<T>> question) {

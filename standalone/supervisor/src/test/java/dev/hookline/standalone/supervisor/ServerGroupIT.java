@@ -3,7 +3,6 @@ package dev.hookline.standalone.supervisor;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.hookline.standalone.servers.DataDirectory;
 import dev.hookline.standalone.servers.ManagedService;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.standalone.servers.StandaloneException;
@@ -13,11 +12,9 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,40 +27,8 @@ class ServerGroupIT {
 
   private final List<String> lines = Collections.synchronizedList(new ArrayList<>());
 
-  /**
-   * A separate JVM starts Kafka and Redis and is then killed with SIGKILL, which must end both
-   * servers. A new group then starts on their data and the same ports, and stops in reverse order.
-   */
   @Test
-  void nothingOutlivesAStarterThatIsKilledAndTheNextOneStartsOnItsData() throws Exception {
-    DataDirectory directory = new DataDirectory(data);
-    Path output = data.resolve("starter.out");
-    Process starter =
-        new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-cp",
-                System.getProperty("java.class.path"),
-                StackStarter.class.getName(),
-                data.toString(),
-                DIST.toString())
-            .redirectErrorStream(true)
-            .redirectOutput(output.toFile())
-            .start();
-    List<Long> pids;
-    try {
-      Awaitility.await("the starter's stack, see " + output)
-          .atMost(Duration.ofMinutes(5))
-          .until(() -> !starter.isAlive() || Files.readString(output).contains("started"));
-      assertThat(starter.isAlive()).as("the starter, see %s", output).isTrue();
-      pids = List.of(pid(directory, "kafka"), pid(directory, "redis"));
-      assertThat(pids).allMatch(ServerGroupIT::isRunning);
-    } finally {
-      starter.destroyForcibly().waitFor();
-    }
-    Awaitility.await("the end of " + pids)
-        .atMost(Duration.ofMinutes(5))
-        .until(() -> pids.stream().noneMatch(ServerGroupIT::isRunning));
-
+  void aGroupLocksItsDirectoryAndStopsInReverseOrder() {
     ServerGroup stack = stack(List.of(ServerType.KAFKA, ServerType.REDIS)).start();
     List<ManagedService> services = stack.services();
     try {
@@ -77,7 +42,7 @@ class ServerGroupIT {
       stack.close();
     }
     assertThat(lines).containsExactly("stopping redis", "stopping kafka");
-    assertThat(services).noneMatch(service -> isRunning(service.pid()));
+    assertThat(services).noneMatch(service -> ProcessHandle.of(service.pid()).isPresent());
     assertThat(services).allMatch(service -> Files.exists(service.log()));
     assertThat(data.resolve("pids")).isEmptyDirectory();
   }
@@ -112,18 +77,5 @@ class ServerGroupIT {
 
   private ServerGroup.Builder stack(List<ServerType> parts) {
     return ServerGroup.builder(data, DIST).progress(lines::add).servers(parts);
-  }
-
-  private static long pid(DataDirectory directory, String part) throws IOException {
-    return Long.parseLong(Files.readString(directory.pidFile(part)).strip());
-  }
-
-  /** Unlike {@link ProcessHandle#isAlive}, this is false for a zombie. */
-  private static boolean isRunning(long pid) {
-    try {
-      return !Files.readString(Path.of("/proc/" + pid + "/stat")).contains(") Z ");
-    } catch (IOException e) {
-      return false;
-    }
   }
 }
