@@ -2,16 +2,13 @@ package dev.hookline.chaos.run;
 
 import dev.hookline.chaos.nemesis.PipelineFault;
 import dev.hookline.chaos.nemesis.Resource;
-import dev.hookline.testsupport.junit.Thorough;
 import java.util.Comparator;
 import org.junit.jupiter.api.Test;
 
 /**
- * Injects every kind of fault that runs on one broker and loses no data, all on one stack. If this
- * slow test is skipped, {@link ClusterIT}, {@link RecoveryIT} and the demo still put a whole stack
- * through faults, and each component's own tests cover the other kinds.
+ * Injects every kind of fault that runs on one broker and loses no data, all on one stack. {@link
+ * ClusterIT} and {@link RecoveryIT} inject the other kinds.
  */
-@Thorough
 class EveryFaultIT {
 
   /**
