@@ -1,15 +1,15 @@
 package dev.hookline.chaos.disk;
 
-import static dev.hookline.chaos.stack.RunningStack.await;
+import static dev.hookline.standalone.system.RunningStack.await;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.sun.jna.NativeLibrary;
 import com.sun.jna.ptr.IntByReference;
-import dev.hookline.chaos.stack.RunningStack;
 import dev.hookline.config.DurableFile;
 import dev.hookline.standalone.servers.launch.CommandOutput;
+import dev.hookline.standalone.system.RunningStack;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

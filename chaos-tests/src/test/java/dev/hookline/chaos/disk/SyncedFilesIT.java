@@ -3,8 +3,8 @@ package dev.hookline.chaos.disk;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hookline.chaos.stack.RunningStack;
 import dev.hookline.config.DurableFile;
+import dev.hookline.standalone.system.RunningStack;
 import dev.hookline.testsupport.docs.Checkout;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,18 +1,18 @@
 package dev.hookline.chaos.upgrade;
 
-import static dev.hookline.chaos.stack.RunningStack.TIMEOUT;
-import static dev.hookline.chaos.stack.RunningStack.await;
-import static dev.hookline.chaos.stack.RunningStack.execute;
+import static dev.hookline.standalone.system.RunningStack.TIMEOUT;
+import static dev.hookline.standalone.system.RunningStack.await;
+import static dev.hookline.standalone.system.RunningStack.execute;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.hookline.chaos.stack.RunningStack;
 import dev.hookline.chaos.upgrade.Delivery.Stage;
 import dev.hookline.clients.Http;
 import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.clients.flink.FlinkClient;
 import dev.hookline.clients.gateway.OutgoingDelivery;
 import dev.hookline.contract.ContentHash;
 import dev.hookline.contract.ContentType;
@@ -29,6 +29,8 @@ import dev.hookline.standalone.servers.DataDirectory;
 import dev.hookline.standalone.servers.Password;
 import dev.hookline.standalone.servers.postgres.PostgresServer;
 import dev.hookline.standalone.supervisor.LocalJobControl;
+import dev.hookline.standalone.supervisor.StackDirectory;
+import dev.hookline.standalone.system.RunningStack;
 import dev.hookline.testsupport.docs.Checkout;
 import java.io.File;
 import java.io.IOException;
@@ -73,7 +75,7 @@ class ReleaseRecorder {
 
   /** The class path with the application added, so that the stack has all schemas of the build. */
   private static final String CLASS_PATH =
-      RunningStack.CLASS_PATH + File.pathSeparator + Checkout.dist() + "/lib/application/*";
+      UpgradeChecks.CLASS_PATH + File.pathSeparator + Checkout.dist() + "/lib/application/*";
 
   /**
    * Selects an example call of each parameterized view from the view's comment, because ClickHouse
@@ -98,6 +100,8 @@ class ReleaseRecorder {
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   Path work;
 
+  private FlinkClient flink;
+
   @Test
   void recordsTheRelease() throws Exception {
     Path release = Path.of(System.getProperty("hookline.release"));
@@ -110,7 +114,9 @@ class ReleaseRecorder {
         "\nkafka:\n",
         "\nkafka:\n  retention: " + RETENTION.toDays() + "d\n");
     Map<String, String> enoughSlots = Map.of("HOOKLINE_TASK_MANAGERS", "2");
-    try (RunningStack stack = new RunningStack(home, CLASS_PATH, enoughSlots)) {
+    try (RunningStack stack =
+        RunningStack.start(UpgradeChecks.hookline(home, CLASS_PATH), home, enoughSlots)) {
+      flink = new FlinkClient(stack.installation.flink());
       keepRecords(stack);
       Delivery.send(Stage.STORED.of(deliveries), stack.installation);
       stack.audit();
@@ -121,12 +127,13 @@ class ReleaseRecorder {
       Delivery.send(pending, stack.installation);
       await("the job to read").until(() -> recordsReceived(stack) >= pending.size());
       Files.move(savepoint(stack), fixture.resolve("savepoint"));
-      new LocalJobControl(stack.home).stop();
+      new LocalJobControl(new StackDirectory(stack.home)).stop();
       assertThat(stack.number("SELECT count() FROM v_events"))
           .as("the savepoint's blocks are not inserted")
           .isEqualTo(Stage.STORED.of(deliveries).size());
 
       Delivery.send(Stage.UNREAD.of(deliveries), stack.installation);
+      stack.succeed("down");
     }
     dumpOutbox(home, Stage.IN_OUTBOX.of(deliveries), fixture.resolve("outbox.sql"));
     Delivery.write(deliveries, fixture);
@@ -134,10 +141,9 @@ class ReleaseRecorder {
   }
 
   /** Returns how many records all tasks have received from other tasks; 0 if Flink is down. */
-  private static long recordsReceived(RunningStack stack) {
+  private long recordsReceived(RunningStack stack) {
     try {
-      URI job =
-          URI.create(stack.installation.flink() + "/jobs/" + stack.flink.job().orElseThrow().id());
+      URI job = URI.create(stack.installation.flink() + "/jobs/" + flink.job().orElseThrow().id());
       JsonNode details = new ObjectMapper().readTree(Http.get(job, Duration.ofSeconds(10)).body());
       return details.findValues("read-records").stream().mapToLong(JsonNode::asLong).sum();
     } catch (IOException e) {
@@ -192,27 +198,27 @@ class ReleaseRecorder {
    * only a checkpoint commits them. It also disables inlined state, which would keep its absolute
    * path as its name in the savepoint.
    */
-  private static void restartWithoutCheckpoints(RunningStack stack) throws Exception {
-    new LocalJobControl(stack.home).stop();
-    Path config = stack.home.directory().resolve("flink/conf/config.yaml");
+  private void restartWithoutCheckpoints(RunningStack stack) throws Exception {
+    new LocalJobControl(new StackDirectory(stack.home)).stop();
+    Path config = stack.home.resolve("flink/conf/config.yaml");
     replace(config, "interval: 1500 ms\n", "interval: 1000 h\n    data-inline-threshold: 0\n");
     replace(config, "\n  default: 2\n", "\n  default: " + PARALLELISM + "\n");
-    Files.delete(stack.home.directory().resolve("job-stopped"));
+    Files.delete(stack.home.resolve("job-stopped"));
     await("the supervisor to restart the job")
         .until(
             () ->
-                stack.flink.tasks().value().orElse(List.of()).stream()
+                flink.tasks().value().orElse(List.of()).stream()
                         .anyMatch(task -> task.subtask() == PARALLELISM - 1)
-                    && stack.flink.runningJob().value().isPresent());
+                    && flink.runningJob().value().isPresent());
   }
 
-  private static Path savepoint(RunningStack stack) throws IOException {
-    String job = stack.flink.job().value().orElseThrow().id();
+  private Path savepoint(RunningStack stack) throws IOException {
+    String job = flink.job().value().orElseThrow().id();
     URI savepoints =
         stack.installation.flink().all().get(0).resolve("/jobs/" + job + "/savepoints");
     Http.Response response = Http.postJson(savepoints, "{\"formatType\":\"CANONICAL\"}", TIMEOUT);
     assertThat(response.status()).as(response.body()).isEqualTo(202);
-    Path directory = stack.home.directory().resolve("flink/state/savepoints");
+    Path directory = stack.home.resolve("flink/state/savepoints");
     return await("the savepoint")
         .ignoreExceptions()
         .until(
@@ -230,7 +236,7 @@ class ReleaseRecorder {
     List<Message> messages = new ArrayList<>();
     events.forEach(event -> messages.add(Message.of(accepted(event.outgoing()))));
     ALERTS.forEach(body -> messages.add(alert(body)));
-    try (PostgresServer postgres = RunningStack.startPostgres(home);
+    try (PostgresServer postgres = UpgradeChecks.startPostgres(home);
         OutboxDatabase database = new OutboxDatabase(OutboxConfig.at(postgres.endpoint()))) {
       new Outbox(database).insert(messages);
       execute(home, "pg_dump", "-Uhookline", "--inserts", "-O", "-f" + dump, postgres.endpoint());

@@ -1,21 +1,27 @@
 package dev.hookline.chaos.upgrade;
 
-import static dev.hookline.chaos.stack.RunningStack.await;
-import static dev.hookline.chaos.stack.RunningStack.execute;
+import static dev.hookline.standalone.system.RunningStack.await;
+import static dev.hookline.standalone.system.RunningStack.execute;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.hookline.chaos.stack.RunningStack;
 import dev.hookline.chaos.upgrade.Delivery.Stage;
 import dev.hookline.cli.CommandRun;
+import dev.hookline.cli.HooklineMain;
 import dev.hookline.clients.ExitCode;
+import dev.hookline.clients.flink.FlinkClient;
 import dev.hookline.outbox.Outbox;
 import dev.hookline.outbox.OutboxDatabase;
 import dev.hookline.schema.Migration;
 import dev.hookline.schema.Schema;
 import dev.hookline.simulator.receiver.Receiver;
+import dev.hookline.standalone.servers.DataDirectory;
 import dev.hookline.standalone.servers.postgres.PostgresServer;
+import dev.hookline.standalone.servers.process.Jvm;
+import dev.hookline.standalone.system.RunningStack;
+import dev.hookline.status.RecoveryState;
+import dev.hookline.testsupport.docs.Checkout;
 import java.io.File;
 import java.io.IOException;
 import java.net.URISyntaxException;
@@ -37,6 +43,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs {@code hookline up} of this build, plus one migration, on the data of a release. */
 public abstract class UpgradeChecks {
 
+  static final String CLASS_PATH = System.getProperty("java.class.path");
+
   private static final String NEXT_MIGRATION =
       """
       ALTER TABLE ${database}.normalized_events ADD COLUMN IF NOT EXISTS added UInt8 DEFAULT 1;
@@ -50,22 +58,24 @@ public abstract class UpgradeChecks {
   protected final void upgrade(Path release) throws Exception {
     execute(work, "tar", "--no-same-owner", "-xzf", release + "/installation.tar.gz");
     List<Delivery> deliveries = Delivery.read(work);
-    restoreOutbox();
+    Path home = work.resolve("home");
+    restoreOutbox(home);
     try (Receiver receiver = new Receiver();
         RunningStack stack =
-            new RunningStack(
-                work.resolve("home"),
-                nextRelease() + File.pathSeparator + RunningStack.CLASS_PATH,
+            RunningStack.start(
+                hookline(home, nextRelease() + File.pathSeparator + CLASS_PATH),
+                home,
                 Map.of(
                     "HOOKLINE_RESTORE_FROM", work.resolve("savepoint").toString(),
                     "HOOKLINE_ALERT_URL", receiver.url(),
                     "HOOKLINE_ALERT_NETWORK", "private"))) {
+      assertThat(RecoveryState.read(stack.installation.auditor()).problem()).isEmpty();
+      FlinkClient flink = new FlinkClient(stack.installation.flink());
       // A single request for Flink's checkpoint statistics can fail.
       await("the restored savepoint")
           .untilAsserted(
-              () ->
-                  assertThat(stack.flink.restoredFrom().value().orElse("")).endsWith("/savepoint"));
-      assertThat(stack.flink.tasks().value().orElseThrow())
+              () -> assertThat(flink.restoredFrom().value().orElse("")).endsWith("/savepoint"));
+      assertThat(flink.tasks().value().orElseThrow())
           .allMatch(task -> task.subtask() < ReleaseRecorder.PARALLELISM - 1);
 
       // Redis is empty, so only the job's restored state can recognise the stored events as
@@ -77,7 +87,7 @@ public abstract class UpgradeChecks {
         await("the outbox to drain").until(() -> !new Outbox(outbox).hasEvents());
       }
 
-      JsonNode audit = stack.audit().json();
+      JsonNode audit = stack.audit();
       assertThat(audit.get("accepted").asInt()).isEqualTo(deliveries.size());
       assertThat(List.of("physical_duplicates", "rejected"))
           .allSatisfy(field -> assertThat(audit.get(field).asInt()).as(field).isZero());
@@ -93,6 +103,27 @@ public abstract class UpgradeChecks {
       assertThat(downgrade.exitCode()).isEqualTo(ExitCode.ERROR);
       assertThat(downgrade.err()).contains("was migrated by a newer release");
     }
+  }
+
+  /**
+   * Returns a {@code hookline} command with the given class path, which finds no settings outside
+   * the data directory.
+   */
+  static List<String> hookline(Path home, String classPath) {
+    return List.of(
+        Jvm.JAVA.toString(),
+        "-Xmx256m",
+        "-XX:TieredStopAtLevel=1",
+        "-Dhookline.root=" + home,
+        "-Dhookline.dist=" + Checkout.dist(),
+        "-cp",
+        classPath,
+        HooklineMain.class.getName());
+  }
+
+  /** Starts only the PostgreSQL of a data directory. Its user needs no password. */
+  static PostgresServer startPostgres(Path home) {
+    return PostgresServer.start(new DataDirectory(home), 0, "", step -> {});
   }
 
   /** Compares the views with the sender's history, which the audit does not know. */
@@ -118,8 +149,8 @@ public abstract class UpgradeChecks {
         .containsExactlyInAnyOrderElementsOf(merged);
   }
 
-  private void restoreOutbox() throws IOException, SQLException {
-    try (PostgresServer postgres = RunningStack.startPostgres(work.resolve("home"));
+  private void restoreOutbox(Path home) throws IOException, SQLException {
+    try (PostgresServer postgres = startPostgres(home);
         Connection connection =
             DriverManager.getConnection("jdbc:" + postgres.endpoint(), "hookline", "");
         Statement statement = connection.createStatement()) {

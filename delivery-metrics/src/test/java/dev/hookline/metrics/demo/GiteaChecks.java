@@ -2,19 +2,16 @@ package dev.hookline.metrics.demo;
 
 import static dev.hookline.metrics.demo.GiteaOracle.seconds;
 import static dev.hookline.metrics.demo.GiteaTeam.REPOSITORY;
-import static dev.hookline.standalone.system.StackUnderTest.TIMEOUT;
+import static dev.hookline.standalone.system.RunningStack.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.hookline.cli.CommandRun;
 import dev.hookline.metrics.demo.GiteaOracle.Change;
 import dev.hookline.metrics.demo.GiteaOracle.Release;
 import dev.hookline.outbox.OutboxDatabase;
-import dev.hookline.standalone.system.StackUnderTest;
+import dev.hookline.standalone.system.RunningStack;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -22,7 +19,6 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -34,11 +30,11 @@ abstract class GiteaChecks {
 
   private static final String NULL = "\\N";
 
-  private final StackUnderTest stack;
+  private final RunningStack stack;
   private final GiteaServer gitea;
   private GiteaTeam team;
 
-  GiteaChecks(StackUnderTest stack, GiteaServer gitea) {
+  GiteaChecks(RunningStack stack, GiteaServer gitea) {
     this.stack = stack;
     this.gitea = gitea;
   }
@@ -53,7 +49,7 @@ abstract class GiteaChecks {
 
   @Test
   void linksAndTimesEqualThoseOfGitAndGiteaAndEachLiveChangeGetsOneComment() throws Exception {
-    team = new GiteaTeam(gitea, stack.home().resolve("clone"));
+    team = new GiteaTeam(gitea, stack.home.resolve("clone"));
     applyCatalog();
     connect();
 
@@ -64,7 +60,7 @@ abstract class GiteaChecks {
     assertLinksAndLeadTimes(oracle);
     for (JsonNode request : oracle.mergedPullRequests()) {
       List<JsonNode> reviews = oracle.reviews(request);
-      eventually(() -> assertReviewTimes(request, reviews));
+      await("the review times").untilAsserted(() -> assertReviewTimes(request, reviews));
     }
     assertComments(oracle);
 
@@ -72,21 +68,21 @@ abstract class GiteaChecks {
     // before the comment for this release.
     team.release("v1.3.0");
     assertComments(new GiteaOracle(gitea, team));
-    JsonNode audit = stack.succeed("audit", "--wait=" + TIMEOUT.toSeconds(), "--json");
-    assertThat(audit.get("rejected").asLong()).isZero();
+    assertThat(stack.audit().get("rejected").asLong()).isZero();
   }
 
   private void applyCatalog() throws Exception {
     Path catalog =
         Files.writeString(
-            stack.home().resolve("releases.yaml"),
+            stack.home.resolve("releases.yaml"),
             "{organisation: acme, deployments: [{by: release}]}");
-    output("catalog", "apply", catalog.toString());
+    stack.succeed("catalog", "apply", catalog.toString());
   }
 
   /** Creates the webhook in Gitea with the values that {@code connect gitea} prints. */
   private void connect() throws Exception {
-    String instructions = output("connect", "gitea", "acme", "--server=" + gitea.url());
+    String instructions =
+        stack.succeed("connect", "gitea", "acme", "--server=" + gitea.url()).out();
     Map<String, String> config =
         Map.of(
             "url",
@@ -109,8 +105,10 @@ abstract class GiteaChecks {
    */
   private void awaitCommentRule() {
     String sql = "SELECT org FROM outbox_rule_starts WHERE rule = 'live-on-gitea'";
-    try (OutboxDatabase outbox = new OutboxDatabase(stack.installation().outbox())) {
-      eventually(() -> assertThat(outbox.query(sql, row -> row.getString(1))).contains("acme"));
+    try (OutboxDatabase outbox = new OutboxDatabase(stack.installation.outbox())) {
+      await(sql)
+          .untilAsserted(
+              () -> assertThat(outbox.query(sql, row -> row.getString(1))).contains("acme"));
     }
   }
 
@@ -151,12 +149,12 @@ abstract class GiteaChecks {
   private void assertLinksAndLeadTimes(GiteaOracle oracle) throws Exception {
     List<Change> changes = oracle.changes();
     assertThat(changes).hasSize(18).filteredOn(change -> change.release().isEmpty()).hasSize(1);
-    awaitRows(
+    stack.awaitRows(
         """
         SELECT ifNull(toString(number), sha), toUnixTimestamp(first_commit_at), counted, deployment_id, link_method, lead_seconds
         FROM v_changes WHERE source = 'gitea'
         """,
-        changes.stream().map(GiteaChecks::changeRow).toList());
+        changes.stream().map(GiteaChecks::changeRow).toArray(String[]::new));
   }
 
   private static String changeRow(Change change) {
@@ -177,7 +175,7 @@ abstract class GiteaChecks {
         FROM v_pull_requests WHERE source = 'gitea' AND number = %s
         """
             .formatted(request.get("number"));
-    JsonNode row = stack.succeed("query", sql, "--format=JSONEachRow");
+    JsonNode row = stack.succeed("query", sql, "--format=JSONEachRow").json();
     assertThat(row.get("reviews").asInt()).as(sql).isEqualTo(reviews.size());
     assertTimeOfFirst(reviews, row.get("reviewed"));
     assertTimeOfFirst(
@@ -212,31 +210,19 @@ abstract class GiteaChecks {
     for (JsonNode request : oracle.pullRequests()) {
       String path = REPOSITORY + "/issues/" + request.get("number") + "/comments";
       List<String> expected = oracle.releaseOf(request).map(GiteaChecks::comment).stream().toList();
-      eventually(
-          () ->
-              assertThat(gitea.get(path).findValuesAsText("body"))
-                  .as(path)
-                  .map(String::strip)
-                  .isEqualTo(expected));
+      await(path)
+          .untilAsserted(
+              () ->
+                  assertThat(gitea.get(path).findValuesAsText("body"))
+                      .as(path)
+                      .map(String::strip)
+                      .isEqualTo(expected));
     }
   }
 
   private static String comment(Release release) {
     return "Live in acme/shop since %1$tR on %1$tF (UTC)."
         .formatted(Instant.ofEpochSecond(release.publishedAt()).atZone(ZoneOffset.UTC));
-  }
-
-  private void awaitRows(String sql, List<String> rows) {
-    eventually(
-        () -> assertThat(stack.query(sql).lines()).containsExactlyInAnyOrderElementsOf(rows));
-  }
-
-  private static void eventually(ThrowingRunnable assertion) {
-    await()
-        .atMost(TIMEOUT)
-        .pollDelay(Duration.ZERO)
-        .pollInterval(Duration.ofSeconds(1))
-        .untilAsserted(assertion);
   }
 
   private static String row(Object... values) {
@@ -247,11 +233,5 @@ abstract class GiteaChecks {
     Matcher field = Pattern.compile(name + " {2,}(\\S+)").matcher(instructions);
     assertThat(field.find()).as("%s in %s", name, instructions).isTrue();
     return field.group(1);
-  }
-
-  private String output(String... arguments) {
-    CommandRun run = stack.run(arguments);
-    assertThat(run.exitCode()).as("%s%s", run.out(), run.err()).isZero();
-    return run.out();
   }
 }

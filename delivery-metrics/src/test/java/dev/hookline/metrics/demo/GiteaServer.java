@@ -1,6 +1,6 @@
 package dev.hookline.metrics.demo;
 
-import static dev.hookline.standalone.system.StackUnderTest.TIMEOUT;
+import static dev.hookline.standalone.system.RunningStack.TIMEOUT;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,6 +1,6 @@
 package dev.hookline.metrics.demo;
 
-import static dev.hookline.standalone.system.StackUnderTest.poll;
+import static dev.hookline.standalone.system.RunningStack.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -18,14 +18,14 @@ import dev.hookline.simulator.organisation.User;
 import dev.hookline.simulator.organisation.Webhook;
 import dev.hookline.simulator.receiver.Receiver;
 import dev.hookline.standalone.demo.AlertScenario;
+import dev.hookline.standalone.servers.FileTree;
 import dev.hookline.standalone.supervisor.StackDirectory;
-import dev.hookline.standalone.system.ApiCommandRunner;
-import dev.hookline.standalone.system.StackUnderTest;
-import dev.hookline.standalone.system.TestDirectories;
+import dev.hookline.standalone.system.RunningStack;
 import dev.hookline.testsupport.docs.Checkout;
 import dev.hookline.testsupport.junit.CondaProgram;
 import dev.hookline.testsupport.junit.Thorough;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -35,7 +35,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -52,15 +51,16 @@ class MetricsStackIT {
   private static final Path HOME = Checkout.root().resolve("target/metrics-stack-it");
 
   @AutoClose private static Receiver receiver;
-  private static GiteaServer gitea;
+  @AutoClose private static GiteaServer gitea;
   private static String whyGiteaIsMissing;
-  private static StackUnderTest stack;
+  @AutoClose private static RunningStack stack;
 
   @BeforeAll
   static void start() throws Exception {
-    TestDirectories.empty(HOME);
+    FileTree.delete(HOME);
+    Files.createDirectories(HOME);
     receiver = new Receiver();
-    Map<String, String> environment = new HashMap<>(System.getenv());
+    Map<String, String> environment = new HashMap<>();
     environment.put("HOOKLINE_ALERT_URL", receiver.url());
     environment.put("HOOKLINE_ALERT_NETWORK", "private");
     try {
@@ -72,19 +72,8 @@ class MetricsStackIT {
     } catch (TestAbortedException e) {
       whyGiteaIsMissing = e.getMessage();
     }
-    stack = new StackUnderTest(HOME, environment);
-    stack.succeed("up", "--detach", "--with=outbox", "--json");
+    stack = RunningStack.start(HOME, environment);
     stack.awaitAllUp();
-  }
-
-  @AfterAll
-  static void stop() throws Exception {
-    if (stack != null) {
-      stack.run("down");
-    }
-    if (gitea != null) {
-      gitea.close();
-    }
   }
 
   @Test
@@ -98,14 +87,14 @@ class MetricsStackIT {
     assertThat(demo.json().at("/audit/fact_difference").asInt(-1)).isZero();
     assertThat(stack.run("catalog", "show", "acme").out()).contains("acme/storefront", "logistics");
     assertThat(
-            stack.query(
+            stack.number(
                 "SELECT max(computed_at) >= (SELECT max(received_at) FROM v_events) FROM findings"))
-        .isEqualTo("1");
+        .isOne();
     // The demo sends only the newest events, so a pull request that was opened earlier has no lead
     // time stages.
     JsonNode leadTime =
         stack
-            .installation()
+            .installation
             .analyst()
             .query(
                 Sql.of(
@@ -132,7 +121,7 @@ class MetricsStackIT {
       stack.deliver(webhook);
     }
 
-    poll("the alert")
+    await("the alert")
         .untilAsserted(
             () ->
                 assertThat(receiver.messages())
@@ -149,7 +138,7 @@ class MetricsStackIT {
       stack.deliver(webhook);
     }
 
-    stack.awaitQuery(
+    stack.awaitRows(
         """
         SELECT coding_seconds, pickup_seconds, review_seconds, deploy_seconds, lead_seconds, link_method
         FROM v_pull_requests WHERE repo_name = 'acme/till'
@@ -160,16 +149,22 @@ class MetricsStackIT {
   @Test
   @Order(4)
   void anImportThatIsKilledAndRestartedHasEachEventOnce() {
-    FakeHistoryServer api = new FakeHistoryServer(Instant.now());
-    try (ApiCommandRunner commands = new ApiCommandRunner(HOME, api)) {
-      Instant opened = api.now().minus(Duration.ofDays(10));
-      ApiCommandRunner.issues(97, "imported", opened).forEach(api::apply);
+    try (FakeHistoryServer api = new FakeHistoryServer(Instant.now())) {
+      SimulatedOrganisation acme = new SimulatedOrganisation("acme", 97, api::apply);
+      SimulatedRepository repository = acme.repository("imported");
+      User author = acme.user("imported");
+      for (int i = 0; i < 40; i++) {
+        repository.issue(author, api.now().minus(Duration.ofDays(10)), "Bug");
+      }
 
-      commands.killAt("/issues/21/events", "import");
+      CommandRun second =
+          stack.killAndRepeat(api, "/issues/21/events", "import", "github", "--org=acme");
 
-      assertThat(commands.run("import")).contains("sent 20 events, 20 were there already");
-      commands.awaitEvents("imported");
+      assertThat(second.toString()).contains("sent 20 events, 20 were there already");
     }
+    stack.awaitRows(
+        "SELECT count(), uniqExact(entity_id) FROM v_events WHERE repo_name = 'acme/imported'",
+        "40\t40");
   }
 
   /**

@@ -59,7 +59,7 @@ final class PullRequestHistories {
   }
 
   private static void addTimes(Histories histories) {
-    // StackFaultsIT sends the same history through the gateway, Kafka and the job.
+    // MetricsStackIT sends the same history through the gateway, Kafka and the job.
     histories.add(
         "the four parts add up to the lead time",
         h -> {

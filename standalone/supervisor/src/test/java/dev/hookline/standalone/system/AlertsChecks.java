@@ -1,13 +1,11 @@
 package dev.hookline.standalone.system;
 
+import static dev.hookline.standalone.system.RunningStack.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.hookline.cli.CommandRun;
 import dev.hookline.cli.Terminal;
-import dev.hookline.cli.installation.Installation;
 import dev.hookline.outbox.OutboxDatabase;
 import dev.hookline.standalone.demo.AlertsDemo;
 import dev.hookline.standalone.servers.DataDirectory;
@@ -20,54 +18,50 @@ import java.net.URI;
 import java.net.URLConnection;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 
-/** Checks alerts and the outbox in a complete stack. {@link StackFaultsIT} runs these checks. */
-record AlertsChecks(Path home, AlertsDemo demo) {
-  private static final Duration TIMEOUT = Duration.ofMinutes(5);
+/** Checks alerts and the outbox in a complete stack. {@link LocalStackIT} runs these checks. */
+record AlertsChecks(RunningStack stack, AlertsDemo demo) {
   private static final String TEXT = "The numbers of acme are incomplete: a conflict";
-
-  private Installation target() {
-    return Installation.load(new StackDirectory(home).installationFile(), System.getenv());
-  }
 
   void theDemoGivesOneMessageWhichTheCommandsShow() throws IOException {
     assertThat(
             demo.play(
-                target(), new StackDirectory(home), new Terminal(System.out, System.out, false, 0)))
+                stack.installation,
+                new StackDirectory(stack.home),
+                new Terminal(System.out, System.out, false, 0)))
         .startsWith("Exactly one message");
     String id =
-        run("outbox", "list", "--state=sent", "--to=team", "--limit=1000")
+        stack
+            .run("outbox", "list", "--state=sent", "--to=team", "--limit=1000")
             .out()
             .lines()
             .filter(line -> line.contains(TEXT))
             .findFirst()
             .orElseThrow()
             .substring(0, 36);
-    assertThat(run("outbox", "show", id).out())
+    assertThat(stack.run("outbox", "show", id).out())
         .containsSubsequence("{\"text\":\"" + TEXT, "unknown", "HTTP 200");
-    assertThat(run("alerts", "test", "data-incomplete", "--since=1h").out()).containsOnlyOnce(TEXT);
+    assertThat(stack.run("alerts", "test", "data-incomplete", "--since=1h").out())
+        .containsOnlyOnce(TEXT);
     Path unstable =
         Files.writeString(
-            home.resolve("now.sql"),
+            stack.home.resolve("now.sql"),
             "-- rule: now\n-- to: team\n-- expire: 1h\n-- text: x\nSELECT {org:String} AS subject, toString(now()) AS cause");
-    assertThat(run("alerts", "test", unstable.toString()).err())
+    assertThat(stack.run("alerts", "test", unstable.toString()).err())
         .contains("would send at every run");
-    try (OutboxDatabase database = new OutboxDatabase(target().outbox())) {
+    try (OutboxDatabase database = new OutboxDatabase(stack.installation.outbox())) {
       database.update(
           "UPDATE outbox SET state = 'failed', destination = 'removed' WHERE id = ?::uuid", id);
     }
-    assertThat(run("status").out()).contains("1 failed or held messages for removed");
-    assertThat(run("outbox", "drop", id).out()).isEqualTo("1 dropped\n");
+    assertThat(stack.run("status").out()).contains("1 failed or held messages for removed");
+    assertThat(stack.run("outbox", "drop", id).out()).isEqualTo("1 dropped\n");
   }
 
   /** Checks all shipped rules, including any that depends on the lag of the real job. */
   void everyShippedRuleRunsAndThePageShowsTheMessage() throws IOException {
-    URI console = target().console().orElseThrow();
-    String password = Password.CONSOLE.read(new DataDirectory(home));
-    await()
-        .atMost(TIMEOUT)
-        .pollInterval(Duration.ofSeconds(1))
+    URI console = stack.installation.console().orElseThrow();
+    String password = Password.CONSOLE.read(new DataDirectory(stack.home));
+    await("every rule to run")
         .untilAsserted(
             () -> {
               URLConnection request = console.resolve("/api/alerts").toURL().openConnection();
@@ -97,9 +91,5 @@ record AlertsChecks(Path home, AlertsDemo demo) {
     assertThat(rule.path("state").asText())
         .as(rule.toString())
         .isEqualTo(isOff ? "off" : "running");
-  }
-
-  private CommandRun run(String... arguments) {
-    return CommandRun.ofDistribution(home, arguments);
   }
 }

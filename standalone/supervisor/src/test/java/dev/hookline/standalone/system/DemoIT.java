@@ -5,13 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.hookline.cli.installation.Installation;
 import dev.hookline.simulator.acme.AcmeHistory;
 import dev.hookline.simulator.organisation.Webhook;
 import dev.hookline.standalone.demo.DemoOrders;
 import dev.hookline.standalone.demo.DemoWorkload;
+import dev.hookline.standalone.servers.FileTree;
 import dev.hookline.standalone.servers.process.ChildProcess;
-import dev.hookline.standalone.supervisor.StackDirectory;
 import dev.hookline.testsupport.docs.Checkout;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -19,11 +18,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.ClassOrderer;
@@ -47,38 +48,27 @@ class DemoIT {
   static final int EVENTS = 600;
 
   private static final Path HOME = Checkout.root().resolve("target/demo-it");
+  private static final Path ARCHIVE = HOME.resolveSibling("demo-it-archive").resolve("my tools");
 
-  private static Archive archive;
+  private static List<Path> installedFiles;
   private static ChildProcess process;
+  private static RunningStack stack;
 
   /** Runs the demo and leaves its stack up for the tests of the web page and the commands. */
   @BeforeAll
   static void runTheDemo() throws IOException {
-    TestDirectories.empty(HOME);
-    archive = Archive.assemble(HOME.resolveSibling("demo-it-archive"));
-    // A process that a shell starts in the background ignores Ctrl-C, and so do its children.
-    List<String> command =
-        List.of(
-            "env",
-            "--default-signal=INT",
-            archive.command().toString(),
-            "demo",
-            "--events=" + EVENTS,
-            "--json");
+    FileTree.delete(HOME);
+    FileTree.delete(ARCHIVE.getParent());
+    List<String> command = new ArrayList<>(RunningStack.installArchive(ARCHIVE.getParent()));
+    installedFiles = filesOfArchive();
+    command.addAll(List.of("demo", "--events=" + EVENTS, "--json"));
     process =
         ChildProcess.builder("demo", command)
-            .environment(
-                Map.of(
-                    "HOOKLINE_HOME",
-                    HOME.toString(),
-                    "JAVA_HOME",
-                    System.getProperty("java.home"),
-                    // Class data archives fit only the jars that they were made from.
-                    "HOOKLINE_CLASS_ARCHIVES",
-                    ""))
+            .environment(Map.of("HOOKLINE_HOME", HOME.toString()))
             .log(HOME.resolve("demo.log"))
             .start();
     process.awaitReady("its result", () -> output().contains("\"audit\":"), Duration.ofMinutes(15));
+    stack = new RunningStack(HOME, Map.of());
   }
 
   @AfterAll
@@ -98,7 +88,7 @@ class DemoIT {
   @Order(1)
   class PipelinePage extends PipelinePageChecks {
     PipelinePage() {
-      super(HOME);
+      super(stack);
     }
   }
 
@@ -106,13 +96,27 @@ class DemoIT {
   @Order(2)
   class Commands extends StackChecks {
     Commands() {
-      super(HOME, process);
+      super(stack, process);
     }
   }
 
   @Test
   void theArchiveHasOnlyTheProductAndIsNotWrittenTo() throws IOException {
-    archive.assertCompleteAndUnchanged();
+    assertThat(filesOfArchive()).isEqualTo(installedFiles);
+    assertThat(installedFiles)
+        .extracting(file -> file.getFileName().toString())
+        .contains("LICENSE", "NOTICE", "README.txt", "local.md")
+        .filteredOn(name -> name.endsWith(".jar"))
+        .noneMatch(name -> name.matches("(test-support|chaos|bench|junit|assertj).*|.*-tests.jar"));
+    assertThat(ARCHIVE.resolve("share/bash-completion/completions/hookline"))
+        .content()
+        .contains("_picocli_hookline_up", "--detach", "_picocli_hookline_demo");
+  }
+
+  private static List<Path> filesOfArchive() throws IOException {
+    try (Stream<Path> tree = Files.walk(ARCHIVE)) {
+      return tree.sorted().toList();
+    }
   }
 
   @Test
@@ -127,17 +131,11 @@ class DemoIT {
 
   @Test
   void aLaterRunWouldSendOnlyWhatThisOneLeftOut() throws IOException {
-    Installation installation =
-        Installation.load(new StackDirectory(HOME).installationFile(), System.getenv());
     Instant now = Instant.now();
-    String id =
-        installation
-            .analyst()
-            .text("SELECT any(repo_id) FROM v_events WHERE source = 'jira'", "TSV")
-            .strip();
-    List<Webhook> all = AcmeHistory.ofRepository(Long.parseLong(id)).orElseThrow().until(now);
+    long id = stack.number("SELECT any(repo_id) FROM v_events WHERE source = 'jira'");
+    List<Webhook> all = AcmeHistory.ofRepository(id).orElseThrow().until(now);
 
-    assertThat(DemoWorkload.missing(installation.analyst(), now).size())
+    assertThat(DemoWorkload.missing(stack.installation.analyst(), now).size())
         .isEqualTo(all.size() - EVENTS + sentOrders().size());
   }
 
@@ -155,9 +153,7 @@ class DemoIT {
     Matcher query = Pattern.compile("query \"(.*demo_revenue.*)\"").matcher(readme);
     assertThat(query.find()).isTrue();
 
-    Installation installation =
-        Installation.load(new StackDirectory(HOME).installationFile(), System.getenv());
-    assertThat(installation.analyst().text(query.group(1), "TSV").lines())
+    assertThat(stack.rows(query.group(1)))
         .containsExactlyInAnyOrder("eur\t" + sums.get("eur"), "usd\t" + sums.get("usd"));
   }
 

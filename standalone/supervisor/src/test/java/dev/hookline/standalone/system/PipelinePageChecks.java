@@ -1,11 +1,11 @@
 package dev.hookline.standalone.system;
 
-import static dev.hookline.standalone.system.StackUnderTest.poll;
+import static dev.hookline.standalone.system.RunningStack.TIMEOUT;
+import static dev.hookline.standalone.system.RunningStack.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.hookline.cli.installation.Installation;
-import dev.hookline.standalone.supervisor.StackDirectory;
 import dev.hookline.status.Figure;
 import dev.hookline.testsupport.browser.Browser;
 import dev.hookline.testsupport.docs.Checkout;
@@ -15,22 +15,18 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
-import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /** Tests what the console reads from a running gateway and job. {@link DemoIT} runs these tests. */
 abstract class PipelinePageChecks {
-  private static final Duration TIMEOUT = Duration.ofMinutes(3);
-
   private final Installation installation;
   private final boolean hasRedis;
 
-  PipelinePageChecks(Path home) {
-    installation = Installation.load(new StackDirectory(home).installationFile(), System.getenv());
-    hasRedis = new StackDirectory(home).state().orElseThrow().has("redis");
+  PipelinePageChecks(RunningStack stack) {
+    installation = stack.installation;
+    hasRedis = stack.state().has("redis");
   }
 
   @Test
@@ -60,7 +56,7 @@ abstract class PipelinePageChecks {
             .map(name -> name.group())
             .filter(name -> !name.equals(expiry) && !name.equals(ofApplication))
             .toList();
-    poll("the metrics")
+    await("the metrics")
         .untilAsserted(
             () ->
                 assertThat(

@@ -1,8 +1,8 @@
 package dev.hookline.standalone.system;
 
-import static dev.hookline.standalone.system.StackUnderTest.TIMEOUT;
+import static dev.hookline.standalone.system.RunningStack.TIMEOUT;
+import static dev.hookline.standalone.system.RunningStack.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.hookline.cli.CommandRun;
@@ -34,11 +34,11 @@ abstract class StackChecks {
        "sender":{"login":"octocat","id":583231,"type":"User"}}
       """;
 
-  private final StackUnderTest stack;
+  private final RunningStack stack;
   private final ChildProcess demo;
 
-  StackChecks(Path home, ChildProcess demo) {
-    this.stack = new StackUnderTest(home, System.getenv());
+  StackChecks(RunningStack stack, ChildProcess demo) {
+    this.stack = stack;
     this.demo = demo;
   }
 
@@ -69,13 +69,13 @@ abstract class StackChecks {
     String anHourAgo = Instant.now().minusSeconds(3600).truncatedTo(ChronoUnit.SECONDS).toString();
     Path body =
         Files.writeString(
-            stack.home().resolve("pull_request.json"), PULL_REQUEST.replace("TIME", anHourAgo));
+            stack.home.resolve("pull_request.json"), PULL_REQUEST.replace("TIME", anHourAgo));
 
     // It is a duplicate if a slow Kafka has confirmed the first attempt after its 503.
     assertThat(acknowledged(body).path("outcome").asText()).isIn("accepted", "duplicate");
     detectsADuplicate(body);
-    stack.awaitQuery("SELECT count() FROM v_events WHERE repo_name = 'octo/repo'", "1");
-    stack.awaitQuery(
+    stack.awaitRows("SELECT count() FROM v_events WHERE repo_name = 'octo/repo'", "1");
+    stack.awaitRows(
         "SELECT sum(pr_opened) FROM v_employee_metrics_hourly WHERE person_id = '583231'", "1");
   }
 
@@ -100,7 +100,7 @@ abstract class StackChecks {
     assertThat(demo.awaitExit(TIMEOUT)).isTrue();
     assertThat(processes).noneMatch(ProcessHandle::isAlive);
     assertThat(stack.state().phase()).isEqualTo(Phase.DOWN);
-    assertThat(stack.succeed("down", "--json").path("stopped")).isEmpty();
+    assertThat(stack.succeed("down", "--json").json().path("stopped")).isEmpty();
     assertThat(Files.readString(demo.log()))
         .containsSubsequence("stopping gateway", "stopping flink", "stopping kafka");
   }
@@ -108,7 +108,6 @@ abstract class StackChecks {
   /** Sends the body until the gateway acknowledges it, and returns that response. */
   private JsonNode acknowledged(Path body) {
     return await("the delivery to be acknowledged")
-        .atMost(TIMEOUT)
         .until(() -> send(body), response -> response.path("status").asInt() / 100 == 2);
   }
 

@@ -8,7 +8,6 @@ import dev.hookline.cli.installation.Installation;
 import dev.hookline.config.Secret;
 import dev.hookline.config.StackCredentials;
 import dev.hookline.provider.HubSignature;
-import dev.hookline.standalone.supervisor.StackDirectory;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Files;
@@ -43,14 +42,13 @@ final class Stranger {
   /** The state of a listening socket in /proc/net/tcp. */
   private static final String LISTEN = "0A";
 
-  private final StackUnderTest stack;
+  private final RunningStack stack;
   private final Installation installation;
   private final StackCredentials credentials;
 
-  Stranger(StackUnderTest stack) {
+  Stranger(RunningStack stack) {
     this.stack = stack;
-    installation =
-        Installation.load(new StackDirectory(stack.home()).installationFile(), System.getenv());
+    installation = stack.installation;
     credentials = new StackCredentials(installation.credentials().orElseThrow());
   }
 
@@ -79,10 +77,10 @@ final class Stranger {
   }
 
   void assertSecretsAreHidden() throws IOException {
-    assertThat(permissions(stack.home())).isEqualTo("rwx------");
-    assertThat(permissions(stack.home().resolve("kafka/server.properties"))).isEqualTo("rw-------");
+    assertThat(permissions(stack.home)).isEqualTo("rwx------");
+    assertThat(permissions(stack.home.resolve("kafka/server.properties"))).isEqualTo("rw-------");
     List<Path> secrets = new ArrayList<>(files(credentials.directory()));
-    secrets.addAll(files(stack.home().resolve("passwords")));
+    secrets.addAll(files(stack.home.resolve("passwords")));
     for (Path secret : secrets) {
       assertThat(permissions(secret)).as("%s", secret).isEqualTo("rw-------");
       for (ProcessHandle process : stack.processes()) {
@@ -165,7 +163,7 @@ final class Stranger {
 
   private static Socket connect(SocketFactory factory, int port) throws IOException {
     Socket socket = factory.createSocket("127.0.0.1", port);
-    socket.setSoTimeout((int) StackUnderTest.TIMEOUT.toMillis());
+    socket.setSoTimeout((int) RunningStack.TIMEOUT.toMillis());
     return socket;
   }
 
