@@ -11,7 +11,6 @@
   <description>Kills, pauses and disconnects the real processes under load, and checks every accepted delivery.</description>
 
   <properties>
-    <test.reruns>0</test.reruns>
     <hookline.lib>chaos</hookline.lib>
   </properties>
 
@@ -35,6 +34,7 @@
     <dependency><groupId>dev.hookline</groupId><artifactId>common</artifactId><scope>test</scope><type>test-jar</type></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>cli</artifactId><scope>test</scope><type>test-jar</type></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>standalone-supervisor</artifactId><scope>test</scope><type>test-jar</type></dependency>
+    <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><scope>test</scope></dependency>
   </dependencies>
 
   <build>

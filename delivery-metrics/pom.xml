@@ -11,7 +11,6 @@
   <description>The delivery metrics: an application on the pipeline's tables. The pipeline works without this folder.</description>
 
   <properties>
-    <test.reruns>0</test.reruns>
     <hookline.lib>application</hookline.lib>
   </properties>
 
@@ -32,8 +31,9 @@
     <dependency><groupId>dev.hookline</groupId><artifactId>standalone-supervisor</artifactId><scope>test</scope><type>test-jar</type></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>chaos-tests</artifactId><scope>test</scope><type>test-jar</type></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>chaos-tests</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>dev.hookline</groupId><artifactId>benchmarks</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>com.clickhouse</groupId><artifactId>clickhouse-jdbc</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.seleniumhq.selenium</groupId><artifactId>selenium-chrome-driver</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><scope>test</scope></dependency>
   </dependencies>
 
   <build>

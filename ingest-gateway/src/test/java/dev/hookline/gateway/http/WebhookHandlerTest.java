@@ -10,15 +10,23 @@ import dev.hookline.contract.EventIdentity;
 import dev.hookline.contract.RecordLimit;
 import dev.hookline.contract.WebhookRecord;
 import dev.hookline.gateway.GatewayConfig;
-import dev.hookline.gateway.idempotency.ClaimKey;
-import dev.hookline.gateway.idempotency.ClaimOutcome;
-import dev.hookline.gateway.idempotency.ClaimService;
-import dev.hookline.gateway.idempotency.ClaimTtls;
-import dev.hookline.gateway.idempotency.IdempotencyStore;
-import dev.hookline.gateway.idempotency.InMemoryIdempotencyStore;
-import dev.hookline.gateway.idempotency.RedisIdempotencyStore;
+import dev.hookline.gateway.authenticate.Authenticator;
+import dev.hookline.gateway.authenticate.OrganisationRegistry;
+import dev.hookline.gateway.claim.ClaimKey;
+import dev.hookline.gateway.claim.ClaimOutcome;
+import dev.hookline.gateway.claim.ClaimService;
+import dev.hookline.gateway.claim.ClaimTtls;
+import dev.hookline.gateway.claim.IdempotencyStore;
+import dev.hookline.gateway.claim.InMemoryIdempotencyStore;
+import dev.hookline.gateway.claim.RedisIdempotencyStore;
+import dev.hookline.gateway.http.WebhookHandler.PendingResponse;
+import dev.hookline.gateway.limit.Deadline;
+import dev.hookline.gateway.limit.InFlightLimiter;
+import dev.hookline.gateway.limit.MonthLimit;
+import dev.hookline.gateway.metrics.GatewayMetrics;
 import dev.hookline.gateway.publish.EventPublisher;
 import dev.hookline.gateway.publish.PublishOutcome;
+import dev.hookline.gateway.respond.WebhookResponse;
 import dev.hookline.gateway.testing.Configs;
 import dev.hookline.provider.Delivery;
 import dev.hookline.provider.HubSignature;
@@ -71,7 +79,7 @@ class WebhookHandlerTest {
     Map<String, OrganisationConfig> organisations =
         Map.of("acme", new OrganisationConfig(secrets, Optional.empty()));
     return new WebhookHandler(
-        new DeliveryValidator(new OrganisationRegistry(organisations, new GatewayMetrics())),
+        new Authenticator(new OrganisationRegistry(organisations, new GatewayMetrics())),
         new RecordLimit(Size.parse("1MiB")),
         new ClaimService(claimStore, () -> topicId),
         publisher,

@@ -1,0 +1,75 @@
+package dev.hookline.panels;
+
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import java.util.Map;
+
+/**
+ * A request to an API endpoint, with its query parameters, its permission to see personal data, and
+ * the clients that the endpoint reads from.
+ */
+public final class ApiRequest {
+  private final ClickHouseClient clickhouse;
+  private final ConfiguredSourceReader configured;
+  private final PeopleVisibility people;
+  private final Map<String, String> parameters;
+
+  /** Creates a request that has passed the access check. */
+  public ApiRequest(
+      ClickHouseClient clickhouse,
+      ConfiguredSourceReader configured,
+      PeopleVisibility people,
+      Map<String, String> parameters) {
+    this.clickhouse = clickhouse;
+    this.configured = configured;
+    this.people = people;
+    this.parameters = parameters;
+  }
+
+  /** Returns a read-only ClickHouse client. */
+  public ClickHouseClient clickhouse() {
+    return clickhouse;
+  }
+
+  /** Returns the reader that lists the sources for which the gateway has a secret. */
+  public ConfiguredSourceReader configured() {
+    return configured;
+  }
+
+  /** Returns whether the response may contain logins and payloads. */
+  public PeopleVisibility people() {
+    return people;
+  }
+
+  public Map<String, String> parameters() {
+    return parameters;
+  }
+
+  /** Returns a query parameter, or an empty string if it is absent. */
+  public String optional(String name) {
+    return parameters.getOrDefault(name, "");
+  }
+
+  /** Returns a query parameter, or throws a {@link ParameterException} if it is absent or empty. */
+  public String required(String name) {
+    if (optional(name).isEmpty()) {
+      throw new ParameterException(name + " is missing; add it to the address");
+    }
+    return optional(name);
+  }
+
+  /**
+   * Looks up the {@code name} query parameter in the map, and throws a {@link ParameterException}
+   * if it is missing or unknown.
+   */
+  public <T> T named(Map<String, T> known) {
+    return known.get(ParameterException.requireKnown("name", required("name"), known.keySet()));
+  }
+
+  /**
+   * Returns the {@code org} query parameter, which may be omitted if there is only one
+   * organisation.
+   */
+  public String org() {
+    return optional("org").isEmpty() ? new OrganisationReader(clickhouse).only() : optional("org");
+  }
+}
