@@ -23,8 +23,16 @@ class EveryFaultIT {
               .sorted(Comparator.comparing(kind -> !kind.resources().contains(Resource.JOB)))
               .toList());
 
+  /**
+   * Half the default rate. The faults leave the job little time to write, and on a slow machine a
+   * larger backlog could outlast the timeout of a fault that waits for a new event.
+   */
+  private static final int DELIVERIES_PER_SECOND = 10;
+
   @Test
   void everyFaultTakesEffectWithoutViolations() throws Exception {
-    ShortSchedules.assertPasses(SCHEDULE);
+    ShortSchedules.assertPasses(
+        new Schedule(
+            SCHEDULE.seed(), 1, SCHEDULE.steps(), SCHEDULE.minTraffic(), DELIVERIES_PER_SECOND));
   }
 }
