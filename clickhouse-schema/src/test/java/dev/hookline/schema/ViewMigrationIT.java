@@ -38,7 +38,7 @@ class ViewMigrationIT {
   private static final View TOTAL = total("sum(x) AS total");
   private static final View REPORT = plain("v_report", "SELECT * FROM ${database}.v_total");
 
-  private final TestDatabase database = new TestDatabase(STACK.clickHouse());
+  private final ScratchDatabase database = new ScratchDatabase(STACK.clickHouse());
 
   @AfterEach
   void drop() {
@@ -241,13 +241,7 @@ class ViewMigrationIT {
   }
 
   private String sql(String statement) {
-    return client().text(database.named(statement), "CSV").strip();
-  }
-
-  /** This client never retries, so it hides no failed read. */
-  private ClickHouseClient client() {
-    MigrationSettings server = database.settings();
-    return new ClickHouseClient(server.endpoint(), server.user(), server.password(), "default");
+    return database.client().text(database.named(statement), "CSV").strip();
   }
 
   private String definition(String view) {

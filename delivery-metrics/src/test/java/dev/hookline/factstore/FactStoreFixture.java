@@ -8,7 +8,7 @@ import dev.hookline.model.Issue;
 import dev.hookline.model.ModelObject;
 import dev.hookline.model.Origin;
 import dev.hookline.model.Repository;
-import dev.hookline.provider.EventLoader;
+import dev.hookline.schema.EventLoader;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.testsupport.junit.ServersExtension;
@@ -125,7 +125,7 @@ abstract class FactStoreFixture {
   }
 
   static void insert(ModelObject... objects) {
-    new EventLoader().addObjects(List.of(objects)).flush(FactStoreFixture::run);
+    new EventLoader(writer).addObjects(List.of(objects)).flush();
   }
 
   static void issues(String repoId, long count, boolean deleted) {

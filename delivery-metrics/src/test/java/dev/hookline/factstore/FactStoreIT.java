@@ -14,7 +14,7 @@ import dev.hookline.model.Repository;
 import dev.hookline.model.Tag;
 import dev.hookline.model.WorkflowRun;
 import dev.hookline.provider.Bodies;
-import dev.hookline.provider.EventLoader;
+import dev.hookline.schema.EventLoader;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -123,13 +123,13 @@ class FactStoreIT extends FactStoreFixture {
 
   @Test
   void publishedExamplesGiveFactsThatAreWrittenOnce() {
-    EventLoader rows = new EventLoader();
+    EventLoader rows = new EventLoader(writer);
     for (Bodies.Example example : Bodies.githubExamples()) {
       EventIdentity identity = new EventIdentity("examples", "github", "e" + ++version);
       rows.addObjects(
-          EventLoader.normalize(identity, example.eventType(), example.bytes(), TIME).objects());
+          Bodies.normalize(identity, example.eventType(), example.bytes(), TIME).objects());
     }
-    rows.flush(FactStoreIT::run);
+    rows.flush();
     assertThat(store.catchUp()).isEmpty();
     String count = "SELECT count() FROM %s FINAL";
     for (String table : List.of("pull_requests", "workflow_runs")) {

@@ -106,6 +106,11 @@ public final class Audit {
     return run(events -> {});
   }
 
+  /** Returns a copy of this audit that waits through the given sleeper. */
+  public Audit withSleeper(Sleeper other) {
+    return new Audit(connections, check, since, timeout, other, progress);
+  }
+
   /**
    * Runs the audit. It may be called again.
    *

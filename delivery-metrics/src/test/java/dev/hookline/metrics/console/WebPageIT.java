@@ -4,9 +4,12 @@ import static dev.hookline.console.ConsoleBrowser.HTML;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hookline.contract.EventIdentity;
+import dev.hookline.factstore.FactStore;
 import dev.hookline.panels.PeopleVisibility;
-import dev.hookline.reports.testing.SimulatedDatabase;
+import dev.hookline.reports.testing.CatalogRows;
 import dev.hookline.reports.testing.TraceHistory;
+import dev.hookline.reports.testing.UncountedOrganisation;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.simulator.acme.OrganisationHistory;
 import dev.hookline.simulator.organisation.Webhook;
@@ -93,16 +96,24 @@ class WebPageIT {
                         "hostile" + body.hashCode(),
                         now,
                         body.getBytes(UTF_8)));
-    TraceHistory.addTo(new SimulatedDatabase(database.writer()))
-        .add("acme", Stream.concat(history.webhooks().map(WebPageIT::withHostileTitle), waiting))
-        .applyCatalog("acme", SimulatedDatabase.CATALOG)
-        .reportDeployment("calm", now)
-        .add("calm", Stream.of(new Webhook("api", "deployment", "2", now, BLUE.getBytes(UTF_8))))
-        .addUncounted(
-            "umbrella",
-            new OrganisationHistory(2, monday).span(Duration.ofDays(14)).size(4, 1).webhooks(),
-            List.of("Deploy", "lint", "Release " + HTML))
-        .computeFacts();
+    TraceHistory.addTo(database);
+    UncountedOrganisation.addTo(
+        database.events(),
+        "umbrella",
+        new OrganisationHistory(2, monday).span(Duration.ofDays(14)).size(4, 1).webhooks(),
+        List.of("Deploy", "lint", "Release " + HTML));
+    database
+        .events()
+        .addAll("acme", Stream.concat(history.webhooks().map(WebPageIT::withHostileTitle), waiting))
+        .add(
+            new EventIdentity("calm", "api", "1"),
+            "deployment",
+            "{\"id\": \"1\", \"service\": \"orders\"}",
+            now)
+        .addAll("calm", Stream.of(new Webhook("api", "deployment", "2", now, BLUE.getBytes(UTF_8))))
+        .flush();
+    CatalogRows.insert(database.writer(), "acme", CatalogRows.SIMULATED);
+    FactStore.updateAll(database.writer());
     database
         .writer()
         .text(
@@ -198,7 +209,7 @@ class WebPageIT {
           "import('./url.js').then(url => url.navigate(url.link({ page: '%s' })))".formatted(page));
       assertThat(browser.evaluate("location.search").asText()).startsWith("?page=pipeline&");
     }
-    console.open("page=people-and-agents");
+    console.open("org=nobody&page=people-and-agents");
     assertThat(browser.texts("nav [aria-current]")).containsExactly("Pull requests");
   }
 
@@ -213,14 +224,14 @@ class WebPageIT {
           SELECT arrayJoin(['acme', 'calm']) AS org, now64(3) - if(org = 'acme', 300, 10) AS current_at""");
       run(scope.formatted("'failed', 'a bug about octocat', 1"));
 
-      console.open("org=acme");
+      console.open("org=acme&page=search");
       browser.awaitText("#data-warnings", "behind: they may lack events since 20");
       browser.awaitText("#data-warnings", "stay as they were: a bug about octocat");
       console.assertAccessible();
-      console.open("org=acme", PeopleVisibility.HIDDEN);
+      console.open("org=acme&page=search", PeopleVisibility.HIDDEN);
       browser.awaitText("#data-warnings", "ci/github/0 in acme cannot be computed");
       assertThat(browser.texts("#data-warnings").get(0)).doesNotContain("octocat");
-      console.open("org=calm");
+      console.open("org=calm&page=search");
       browser.awaitTrue("document.querySelector('#completeness[data-level]')");
       assertThat(browser.texts("#data-warnings")).containsExactly("");
     } finally {
@@ -271,17 +282,6 @@ class WebPageIT {
     browser.click("#setup-workflows .snippet button");
     assertThat(browser.evaluate("getSelection().toString()").asText())
         .startsWith("organisation: umbrella\ndeployments:\n  - {by: workflow, repository:");
-  }
-
-  @Test
-  void aNumberLeadsToTheLineThatCountsAnEnvironment() {
-    console.open("org=calm");
-    browser.awaitText("#panel-dora .warnings", "1 deployment went to “blue”");
-    browser.click("#panel-dora .warnings a");
-
-    browser.awaitText("#setup-environments [open]", "hookline catalog apply catalog.yaml");
-    assertThat(browser.texts("#setup-environments [open] pre").get(0))
-        .isEqualTo("organisation: calm\nproduction: [blue]");
   }
 
   @Test

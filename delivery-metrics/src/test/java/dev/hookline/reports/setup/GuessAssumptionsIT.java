@@ -13,11 +13,12 @@ import dev.hookline.factstore.StoredCatalog;
 import dev.hookline.model.Push;
 import dev.hookline.panels.PeopleVisibility;
 import dev.hookline.panels.ResultTable;
-import dev.hookline.provider.EventLoader;
+import dev.hookline.provider.Bodies;
 import dev.hookline.reports.panel.PanelFilter;
 import dev.hookline.reports.panel.PanelReader;
 import dev.hookline.reports.panel.Panels;
 import dev.hookline.reports.panel.WarningReader.Warning;
+import dev.hookline.schema.EventLoader;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.testsupport.docs.Checkout;
@@ -42,11 +43,12 @@ class GuessAssumptionsIT {
   private static final YAMLMapper YAML = new YAMLMapper();
   private static final Instant NOW = Instant.parse("2026-10-31T00:00:00Z");
   private static final String FLUX_CASE =
-      "delivery-metrics/src/test/resources/cases/providers/flux-one-repository-for-all.json";
+      "delivery-metrics/src/test/resources/cases/flux-one-repository-for-all.json";
   private static final String LEAD_HOURS =
       "SELECT round(medianExact(lead_seconds) / 3600) FROM v_changes WHERE org = {org:String} AND counted";
 
   private static MigratedDatabase database;
+  private static FactStore facts;
 
   @BeforeAll
   static void insertObjects() throws IOException {
@@ -57,16 +59,17 @@ class GuessAssumptionsIT {
       }
     }
     Path file = Checkout.root().resolve(FLUX_CASE);
-    EventLoader events = new EventLoader();
+    EventLoader events = database.events();
     int id = 0;
     for (JsonNode delivery : YAML.readTree(file.toFile()).path("deliveries")) {
       EventIdentity identity =
           new EventIdentity("flux", delivery.path("source").asText(), "e" + id++);
       byte[] body = delivery.path("body").toString().getBytes(UTF_8);
-      events.add(EventLoader.normalize(identity, delivery.path("event").asText(), body, NOW));
+      events.add(Bodies.normalize(identity, delivery.path("event").asText(), body, NOW));
     }
-    events.flush(sql -> database.writer().text(sql, "TSV"));
-    FactStore.updateAll(database.writer());
+    events.flush();
+    facts = new FactStore(database.writer());
+    updateFacts();
   }
 
   @Test
@@ -177,7 +180,7 @@ class GuessAssumptionsIT {
         FROM numbers(6)
         """;
     database.writer().execute(Sql.of(fetch).bind("prefix", Push.FETCHED_COMMITS_PREFIX));
-    FactStore.updateAll(database.writer());
+    updateFacts();
 
     assertThat(value("gitea", LEAD_HOURS)).isEqualTo("73");
     assertThat(warnings("gitea", "dora")).noneMatch(text -> text.contains("Gitea"));
@@ -218,7 +221,14 @@ class GuessAssumptionsIT {
     String insert =
         "INSERT INTO catalogs (org, document, version) SELECT {org:String}, {json:String}, 2";
     database.writer().execute(Sql.of(insert).bind("org", org).bind("json", catalog.toString()));
-    FactStore.updateAll(database.writer());
+    updateFacts();
+  }
+
+  /** The tests share one store, because a new one would compute all organisations again. */
+  private static void updateFacts() {
+    facts.update();
+    facts.updateLarge();
+    assertThat(facts.failedScopes()).isZero();
   }
 
   private static List<Assumption> words(String org, String id) {

@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.StringJoiner;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -24,16 +23,11 @@ class TypedTableDraftIT {
   @RegisterExtension
   static final ServersExtension STACK = ServersExtension.with(ServerType.CLICKHOUSE);
 
-  private Shop shop;
+  private OrdersTable shop;
 
   @BeforeEach
   void create(@TempDir Path folder) {
-    shop = new Shop(MigratedDatabase.empty(STACK.clickHouse()).writer(), folder);
-  }
-
-  @AfterEach
-  void drop() {
-    shop.drop();
+    shop = new OrdersTable(MigratedDatabase.empty(STACK.clickHouse()).writer(), folder);
   }
 
   @Test

@@ -8,9 +8,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.hookline.cli.CommandRun;
 import dev.hookline.clients.Sleeper;
 import dev.hookline.config.Secret;
-import dev.hookline.reconciler.EventTables;
 import dev.hookline.reconciler.GatewaySender;
 import dev.hookline.reconciler.fake.FakeApiServer;
+import dev.hookline.schema.EventLoader;
 import dev.hookline.simulator.organisation.SimulatedOrganisation;
 import dev.hookline.simulator.organisation.SimulatedRepository;
 import dev.hookline.simulator.organisation.User;
@@ -284,7 +284,7 @@ class LocalStackIT {
       for (int i = 0; i < webhooks.size(); i++) {
         api.hooks.attempt(webhooks.get(i), i % 20 == 0 ? 503 : 202);
         if (i % 20 > 0) {
-          gateway.accept(EventTables.delivery("acme", webhooks.get(i)));
+          gateway.accept(EventLoader.delivery("acme", webhooks.get(i)));
         }
       }
       api.sleep(Duration.ofMinutes(11));
@@ -293,7 +293,7 @@ class LocalStackIT {
           stack.killAndRepeat(api, "/attempts", "reconcile", "github", "--org=acme");
 
       assertThat(second.toString()).contains("asked for 2 redeliveries");
-      api.hooks.requested.forEach(webhook -> gateway.accept(EventTables.delivery("acme", webhook)));
+      api.hooks.requested.forEach(webhook -> gateway.accept(EventLoader.delivery("acme", webhook)));
     }
     stack.awaitRows(
         "SELECT count(), uniqExact(entity_id) FROM v_events WHERE repo_name = 'acme/reconciled'",
