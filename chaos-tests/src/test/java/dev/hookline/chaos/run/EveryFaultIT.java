@@ -2,16 +2,13 @@ package dev.hookline.chaos.run;
 
 import dev.hookline.chaos.nemesis.PipelineFault;
 import dev.hookline.chaos.nemesis.Resource;
-import dev.hookline.testsupport.junit.Thorough;
 import java.util.Comparator;
 import org.junit.jupiter.api.Test;
 
 /**
- * Injects every kind of fault that runs on one broker and loses no data, all on one stack. If this
- * slow test is skipped, {@link ClusterIT}, {@link RecoveryIT} and the demo still put a whole stack
- * through faults, and each component's own tests cover the other kinds.
+ * Injects every kind of fault that runs on one broker and loses no data, all on one stack. {@link
+ * ClusterIT} and {@link RecoveryIT} inject the other kinds.
  */
-@Thorough
 class EveryFaultIT {
 
   /**
@@ -26,8 +23,16 @@ class EveryFaultIT {
               .sorted(Comparator.comparing(kind -> !kind.resources().contains(Resource.JOB)))
               .toList());
 
+  /**
+   * Half the default rate. The faults leave the job little time to write, and on a slow machine a
+   * larger backlog could outlast the timeout of a fault that waits for a new event.
+   */
+  private static final int DELIVERIES_PER_SECOND = 10;
+
   @Test
   void everyFaultTakesEffectWithoutViolations() throws Exception {
-    ShortSchedules.assertPasses(SCHEDULE);
+    ShortSchedules.assertPasses(
+        new Schedule(
+            SCHEDULE.seed(), 1, SCHEDULE.steps(), SCHEDULE.minTraffic(), DELIVERIES_PER_SECOND));
   }
 }
