@@ -100,8 +100,8 @@ public final class WebhookNormalizer implements Normalizer {
     try {
       byte[] stored = Payload.of(record.body(), body.json(), record.contentType()).json();
       Fields fields =
-          isUnchanged(body.json(), stored)
-              ? body.allOrNoFields()
+          body.isDecodable() && isUnchanged(body.json(), stored)
+              ? body.fields()
               : readFields(body.json(), stored, provider.requiredFields(record.eventType()));
       return provider.extract(record.eventType(), fields).time();
     } catch (MalformedBodyException | RuntimeException e) {

@@ -175,7 +175,7 @@ public class CustomProvider implements Provider {
         .flatMap(
             field ->
                 TimestampTolerance.check(
-                    field, delivery.headers(), body::allOrNoFields, delivery.receivedAt()));
+                    field, delivery.headers(), () -> fields(body), delivery.receivedAt()));
   }
 
   @Override
@@ -186,7 +186,7 @@ public class CustomProvider implements Provider {
   @Override
   public Identification identify(Delivery delivery, ParsedBody body) {
     RequestHeaders headers = delivery.headers();
-    Fields fields = body.allOrNoFields();
+    Fields fields = fields(body);
     Optional<String> givenId = readId(headers, fields);
     Optional<String> challenge = echo.flatMap(field -> field.read(headers, () -> fields));
     if (givenId.isEmpty() && challenge.isPresent()) {
@@ -379,5 +379,10 @@ public class CustomProvider implements Provider {
     } catch (MalformedBodyException e) {
       return new Fields();
     }
+  }
+
+  /** Event ids depend on this rule: if one described field cannot be decoded, all are absent. */
+  private Fields fields(ParsedBody body) {
+    return body.isDecodable() ? body.fields() : fields(ContentType.JSON, body.json());
   }
 }

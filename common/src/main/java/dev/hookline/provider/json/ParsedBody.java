@@ -26,9 +26,4 @@ public record ParsedBody(
   public Optional<String> first(String name) {
     return firstValues.getOrDefault(name, Optional.empty());
   }
-
-  /** Returns the fields if all could be decoded, and otherwise none. */
-  public Fields allOrNoFields() {
-    return isDecodable ? fields : new Fields();
-  }
 }
