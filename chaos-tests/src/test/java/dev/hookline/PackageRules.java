@@ -24,27 +24,29 @@ public final class PackageRules {
 
   private PackageRules() {}
 
-  /** Reads the main classes of the packages from the class path. */
-  public static JavaClasses read(String... packages) {
+  /** Reads the main classes from the class path. */
+  public static JavaClasses read() {
     ArchConfiguration.get().setResolveMissingDependenciesFromClassPath(false);
     return new ClassFileImporter()
         .withImportOption(location -> !location.matches(TESTS))
-        .importPackages(packages);
+        .importPackages("dev.hookline");
   }
 
   /**
    * Asserts that a package, with its subpackages, uses no package of Hookline but itself and the
    * allowed ones, which are separated by spaces.
    */
-  public static void assertUsesOnly(String name, String allowed) {
+  public static void assertUsesOnly(JavaClasses classes, String name, String allowed) {
     String[] patterns =
         Stream.of((name + " " + allowed).split(" "))
             .map(one -> "dev.hookline." + one + "..")
             .toArray(String[]::new);
     noClasses()
+        .that()
+        .resideInAPackage(patterns[0])
         .should()
         .dependOnClassesThat(
             resideInAPackage("dev.hookline..").and(resideOutsideOfPackages(patterns)))
-        .check(read("dev.hookline." + name));
+        .check(classes);
   }
 }

@@ -4,13 +4,18 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 import static dev.hookline.PackageRules.BASE;
 import static dev.hookline.PackageRules.LIBRARIES;
 
+import com.tngtech.archunit.core.domain.JavaClasses;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The layers of the pipeline. They are tested here because only this module sees them all. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class PackageRulesTest {
   private static final String TABLES = BASE + " clients schema tables";
+
+  private final JavaClasses classes = PackageRules.read();
 
   @ParameterizedTest(name = "{0}")
   @CsvSource({
@@ -40,15 +45,11 @@ class PackageRulesTest {
     "standalone, gateway worker console cli simulator " + LIBRARIES
   })
   void aPackageUsesOnlyItsLayer(String name, String allowed) {
-    PackageRules.assertUsesOnly(name, allowed);
+    PackageRules.assertUsesOnly(classes, name, allowed);
   }
 
   @Test
   void noTwoTopLevelPackagesUseEachOther() {
-    slices()
-        .matching("dev.hookline.(*)..")
-        .should()
-        .beFreeOfCycles()
-        .check(PackageRules.read("dev.hookline"));
+    slices().matching("dev.hookline.(*)..").should().beFreeOfCycles().check(classes);
   }
 }

@@ -23,14 +23,6 @@ public record CommandRun(int exitCode, String out, String err) {
     return of(home, Map.of(), arguments);
   }
 
-  /**
-   * Runs the command in this process, with the packaged distribution and this process's
-   * environment.
-   */
-  public static CommandRun ofDistribution(Path home, String... arguments) {
-    return run(home, Checkout.dist(), System.getenv(), arguments);
-  }
-
   public static CommandRun of(Path home, Map<String, String> environment, String... arguments) {
     Map<String, String> variables = new HashMap<>(environment);
     variables.putIfAbsent("HOOKLINE_ANALYST_PASSWORD", "unused"); // conf/compose.yaml requires it

@@ -9,7 +9,6 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * A fake gateway that responds with the status that a function returns, or closes the connection if
@@ -19,7 +18,6 @@ public final class FakeGateway implements AutoCloseable {
 
   private final HttpServer server;
   private final ExecutorService threads = Executors.newCachedThreadPool();
-  private final AtomicInteger requests = new AtomicInteger();
 
   public interface Answers {
     int status(HttpExchange request) throws InterruptedException;
@@ -40,12 +38,7 @@ public final class FakeGateway implements AutoCloseable {
     return URI.create("http://127.0.0.1:" + server.getAddress().getPort());
   }
 
-  public int requests() {
-    return requests.get();
-  }
-
   private void response(Answers responses, HttpExchange request) throws IOException {
-    requests.incrementAndGet();
     request.getRequestBody().readAllBytes();
     try {
       int status = responses.status(request);

@@ -39,11 +39,6 @@ public final class SilentServer implements AutoCloseable {
     return URI.create("http://127.0.0.1:" + server.getLocalPort());
   }
 
-  /** Returns the number of connections accepted so far. */
-  public int taken() {
-    return taken.size();
-  }
-
   /** Reads from the first connection until its sender hangs up. */
   void awaitHangUp() throws IOException {
     Socket first = taken.element();

@@ -70,12 +70,6 @@ public final class SimulatedRepository {
     push(who, at, branch(branch), false, commits);
   }
 
-  /** Replaces a branch's commits, as after a rebase. */
-  public void forcePush(User who, Instant at, String branch, SimulatedCommit... commits) {
-    branch(branch).commits.clear();
-    push(who, at, branch(branch), true, commits);
-  }
-
   /** Creates a branch at the head of another branch. */
   public void createBranch(User who, Instant at, String branch, String from) {
     branch(branch).head = head(from);

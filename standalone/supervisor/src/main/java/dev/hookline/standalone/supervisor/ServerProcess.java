@@ -96,11 +96,6 @@ public final class ServerProcess extends ProcessService {
   }
 
   /** Starts a server and waits until its health check passes. */
-  public static ServerProcess start(Program program, Launch launch) {
-    return start(program, launch, Host.LOCAL);
-  }
-
-  /** Like {@link #start(Program, Launch)}, on any host. */
   public static ServerProcess start(Program program, Launch launch, Host host) {
     ServerProcess server = new ServerProcess(program, launch, host);
     server.begin();

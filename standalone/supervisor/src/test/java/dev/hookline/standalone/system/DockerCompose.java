@@ -133,11 +133,6 @@ final class DockerCompose {
     return succeed(command, environment, limit);
   }
 
-  /** Runs a program in the checkout's root, and returns whether it succeeds. */
-  static boolean succeeds(List<String> command, Duration limit) throws IOException {
-    return run(command, Map.of(), limit).exitCode() == 0;
-  }
-
   /** Runs a program in the checkout's root, asserts that it succeeds, and returns its output. */
   static String succeed(List<String> command, Map<String, String> environment, Duration limit)
       throws IOException {
