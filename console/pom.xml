@@ -30,7 +30,7 @@
   <build>
     <plugins>
       <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId></plugin>
-      <!-- The tests of a plugin use this module's fixtures. -->
+      <!-- Tests of other modules use this module's fixtures. -->
       <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId>
         <executions><execution><id>fixtures</id><goals><goal>test-jar</goal></goals></execution></executions>
       </plugin>

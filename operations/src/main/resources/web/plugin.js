@@ -1,4 +1,4 @@
-// The extension points of the web page. A ConsolePlugin's script runs before app.js, and assigns
+// The extension points of the web page. An application's script runs before app.js, and assigns
 // the members that it wants to override.
 
 export const plugin = {

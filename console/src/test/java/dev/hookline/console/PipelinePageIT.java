@@ -24,8 +24,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
 
 /**
- * Tests the Pipeline page, the search and the event page of a console without plugins, in a real
- * Chromium.
+ * Tests the Pipeline page, the search and the event page of a console without an application, in a
+ * real Chromium.
  */
 class PipelinePageIT {
   @RegisterExtension

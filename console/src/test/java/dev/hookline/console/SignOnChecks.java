@@ -66,7 +66,7 @@ public abstract class SignOnChecks {
    */
   protected abstract List<String> queries(String path);
 
-  /** Returns the plugin's routes that show personal data, in addition to the console's own. */
+  /** Returns the application's routes that show personal data, in addition to the console's own. */
   protected abstract List<String> furtherRoutesWithPeople();
 
   /** Adds a reject of the event e1 that quotes a person. */

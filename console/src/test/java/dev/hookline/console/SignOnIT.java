@@ -11,7 +11,7 @@ import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Runs the {@link SignOnChecks} against a console without plugins. */
+/** Runs the {@link SignOnChecks} against a console without an application. */
 class SignOnIT extends SignOnChecks {
   private static MigratedDatabase database;
 

@@ -40,9 +40,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Tests the output of {@code where}. SearchIT in delivery-metrics/reports tests the search itself.
- */
+/** Tests the output of {@code where}. {@code SearchIT} tests the search itself. */
 class WhereCommandIT {
   @RegisterExtension
   static final ServersExtension SERVERS = ServersExtension.with(ServerType.CLICKHOUSE);

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests {@code send --examples}, whose payloads come from {@link SimulatorPlugin}. */
+/** Tests {@code send --examples}, whose payloads come from {@link StandalonePlugin}. */
 class SendExamplesTest {
 
   @TempDir private Path directory;
