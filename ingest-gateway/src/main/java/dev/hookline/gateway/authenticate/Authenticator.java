@@ -2,6 +2,7 @@ package dev.hookline.gateway.authenticate;
 
 import dev.hookline.config.Secret;
 import dev.hookline.contract.EventIdentity;
+import dev.hookline.contract.Topics;
 import dev.hookline.gateway.limit.TokenBucket;
 import dev.hookline.gateway.respond.EarlyResponse;
 import dev.hookline.gateway.respond.Problem;
@@ -26,8 +27,6 @@ import java.util.Optional;
 public final class Authenticator {
 
   private final OrganisationRegistry organisations;
-  private final BodyTokenFinder bodyTokens =
-      new BodyTokenFinder(Math.max(1, Runtime.getRuntime().availableProcessors() / 2));
 
   public Authenticator(OrganisationRegistry organisations) {
     this.organisations = organisations;
@@ -128,12 +127,15 @@ public final class Authenticator {
 
   private Optional<Secret> verifyTokenInBody(Provider provider, Delivery delivery, String field)
       throws EarlyResponse {
-    Optional<String> token = bodyTokens.find(delivery, field);
+    Optional<String> token = BodyTokenFinder.find(delivery, field);
     if (token.isEmpty() && delivery.headers().first("Authorization").isEmpty()) {
+      String gzipLimits =
+          ", within the first or last %d KiB of at most %d MiB after decompression"
+              .formatted(BodyTokenFinder.WINDOW_BYTES >> 10, Topics.MAX_BODY_BYTES >> 20);
       throw new EarlyResponse(
           Problem.MISSING_SIGNATURE,
-          "the token is missing; send it in the header Authorization, or in the field '%s' of a JSON body"
-              .formatted(field));
+          "the token is missing; send it in the header Authorization, or in the field '%s' of a JSON body%s"
+              .formatted(field, delivery.isGzip() ? gzipLimits : ""));
     }
     RequestHeaders onlyToken = name -> token.filter(any -> name.equals(RequestHeaders.QUERY_TOKEN));
     return token.flatMap(

@@ -9,73 +9,99 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import dev.hookline.contract.JsonBody;
 import dev.hookline.contract.Topics;
-import dev.hookline.gateway.respond.EarlyResponse;
 import dev.hookline.provider.Delivery;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.util.Optional;
-import java.util.concurrent.Semaphore;
 import java.util.zip.GZIPInputStream;
 
 /**
  * Finds a token in the body of a request that is not authenticated yet. Anyone can send such a
- * request, so the body is read as a stream with constant memory, and only up to the token.
- * Thread-safe.
+ * request, so the search needs constant memory, and parses no more JSON than the bytes that were
+ * sent, plus a constant.
  *
- * <p>A few kilobytes of gzip can take a second to search. Only a few threads may therefore search
- * further than the number of bytes that were sent, which leaves the others to all other senders.
+ * <p>A gzip body can inflate to a thousand times its size, and an honest batch can do so too, with
+ * its token last. Only the start and the end of such a body are parsed. The rest is inflated and
+ * discarded, which costs up to about 2 ms for each kilobyte that was sent.
  */
 final class BodyTokenFinder {
 
-  /** Any request may be searched this far beyond its own size. */
-  private static final int FREE_BYTES = 32 * 1024;
+  /** A token is always found within this many bytes of either end of an inflated body. */
+  static final int WINDOW_BYTES = 32 * 1024;
 
-  private final Semaphore longSearches;
+  private BodyTokenFinder() {}
 
-  BodyTokenFinder(int maxLongSearches) {
-    longSearches = new Semaphore(maxLongSearches);
+  /** Returns the top-level string with that name; empty if it is absent or unreadable. */
+  static Optional<String> find(Delivery delivery, String field) {
+    Optional<String> token = searchStart(delivery, field);
+    return token.isEmpty() && delivery.isGzip() ? searchEnd(delivery, field) : token;
   }
 
-  /**
-   * Returns the first top-level string with that name; empty if it is absent or unreadable.
-   *
-   * @throws EarlyResponse with 503, if too many long searches are running
-   */
-  Optional<String> find(Delivery delivery, String field) throws EarlyResponse {
-    Optional<String> token = search(delivery, field, delivery.body().length + FREE_BYTES);
-    if (token.isPresent() || !delivery.isGzip()) {
-      return token;
-    }
-    if (!longSearches.tryAcquire()) {
-      throw EarlyResponse.busy();
-    }
-    try {
-      return search(delivery, field, Topics.MAX_BODY_BYTES + FREE_BYTES);
-    } finally {
-      longSearches.release();
-    }
-  }
-
-  private static Optional<String> search(Delivery delivery, String field, int maxBytes) {
-    InputStream bytes = new ByteArrayInputStream(delivery.body());
-    try (InputStream json = delivery.isGzip() ? new GZIPInputStream(bytes) : bytes;
-        JsonParser parser = parser(json, maxBytes)) {
-      if (parser.nextToken() != JsonToken.START_OBJECT) {
-        return Optional.empty();
-      }
-      while (parser.nextToken() == JsonToken.FIELD_NAME) {
-        boolean isToken = parser.currentName().equals(field);
-        if (parser.nextToken() == JsonToken.VALUE_STRING && isToken) {
-          return Optional.of(parser.getText());
-        }
-        parser.skipChildren();
-      }
-      return Optional.empty();
+  private static Optional<String> searchStart(Delivery delivery, String field) {
+    try (InputStream json = open(delivery);
+        JsonParser parser = parser(json, delivery.body().length + WINDOW_BYTES)) {
+      return readToken(parser, field);
     } catch (IOException | StackOverflowError e) { // the JDK recurses per empty gzip member
       return Optional.empty();
     }
+  }
+
+  /**
+   * Parses the body from the last occurrence of the field, as if an object began there. The field
+   * is at the top level if that object ends where the body does.
+   */
+  private static Optional<String> searchEnd(Delivery delivery, String field) {
+    try (InputStream json = open(delivery)) {
+      String end = readEnd(json);
+      int start = end.lastIndexOf('"' + field + '"');
+      if (start < 0) {
+        return Optional.empty();
+      }
+      byte[] object = ("{" + end.substring(start)).getBytes(UTF_8);
+      try (JsonParser parser = parser(new ByteArrayInputStream(object), object.length)) {
+        Optional<String> token = readToken(parser, field);
+        while (!parser.getParsingContext().inRoot()) {
+          parser.nextToken();
+        }
+        return parser.nextToken() == null ? token : Optional.empty();
+      }
+    } catch (IOException | StackOverflowError e) {
+      return Optional.empty();
+    }
+  }
+
+  /** Returns at least the last {@link #WINDOW_BYTES}, or nothing if the body is over the limit. */
+  private static String readEnd(InputStream json) throws IOException {
+    byte[] buffer = new byte[2 * WINDOW_BYTES];
+    for (int size = 0; size <= Topics.MAX_BODY_BYTES; size += WINDOW_BYTES) {
+      System.arraycopy(buffer, WINDOW_BYTES, buffer, 0, WINDOW_BYTES);
+      int count = json.readNBytes(buffer, WINDOW_BYTES, WINDOW_BYTES);
+      if (count < WINDOW_BYTES) {
+        return new String(buffer, 0, WINDOW_BYTES + count, UTF_8);
+      }
+    }
+    return "";
+  }
+
+  private static Optional<String> readToken(JsonParser parser, String field) throws IOException {
+    if (parser.nextToken() != JsonToken.START_OBJECT) {
+      return Optional.empty();
+    }
+    while (parser.nextToken() == JsonToken.FIELD_NAME) {
+      boolean isToken = parser.currentName().equals(field);
+      if (parser.nextToken() == JsonToken.VALUE_STRING && isToken) {
+        return Optional.of(parser.getText());
+      }
+      parser.skipChildren();
+    }
+    return Optional.empty();
+  }
+
+  private static InputStream open(Delivery delivery) throws IOException {
+    InputStream bytes = new ByteArrayInputStream(delivery.body());
+    return delivery.isGzip() ? new GZIPInputStream(bytes) : bytes;
   }
 
   private static JsonParser parser(InputStream json, long maxBytes) throws IOException {

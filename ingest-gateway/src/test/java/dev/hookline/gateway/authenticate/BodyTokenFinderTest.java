@@ -1,18 +1,29 @@
 package dev.hookline.gateway.authenticate;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import com.sun.management.ThreadMXBean;
+import dev.hookline.config.Settings;
+import dev.hookline.gateway.metrics.GatewayMetrics;
 import dev.hookline.gateway.respond.EarlyResponse;
 import dev.hookline.provider.Delivery;
+import dev.hookline.provider.RequestHeaders;
+import dev.hookline.secrets.OrganisationConfig;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.lang.management.ManagementFactory;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
 
@@ -21,48 +32,124 @@ class BodyTokenFinderTest {
 
   private static final int MIB = 1024 * 1024;
 
-  @Test
-  void aCompressedBodyIsSearchedBeyondItsSizeOnlyIfAThreadIsFreeForThat() throws Exception {
-    BodyTokenFinder busy = new BodyTokenFinder(0);
-    assertThat(busy.find(gzip(tokenAfter(10_000)), "key")).contains("secret");
-    assertThat(busy.find(plain(tokenAfter(MIB)), "key")).contains("secret");
-    assertThatExceptionOfType(EarlyResponse.class)
-        .isThrownBy(() -> busy.find(gzip(tokenAfter(MIB)), "key"))
-        .matches(refusal -> refusal.response().status() == 503);
+  private static final String TOKEN = "\"api_key\": \"secret\"";
+  private static final Map<String, ?> ORGANISATION =
+      Map.of("secrets", Map.of("custom-posthog", List.of("secret")));
 
-    BodyTokenFinder free = new BodyTokenFinder(1);
-    assertThat(free.find(gzip(tokenAfter(26 * MIB)), "key")).isEmpty();
-    assertThat(free.find(gzip(tokenAfter(5 * MIB)), "key")).contains("secret");
+  private final Authenticator authenticator =
+      new Authenticator(
+          new OrganisationRegistry(
+              Map.of("acme", Settings.of(OrganisationConfig.class, ORGANISATION)),
+              new GatewayMetrics()));
+
+  @Test
+  void concurrentSearchesDoNotRefuseEachOther() throws Exception {
+    Delivery honest = gzip("{" + field(5 * MIB) + "," + TOKEN + "}");
+    Delivery stranger = gzip("{\"a\":[" + "1,".repeat(12_000_000) + "1]}");
+    int pairs = 2 * Runtime.getRuntime().availableProcessors();
+    List<Callable<List<Integer>>> senders =
+        Collections.nCopies(pairs, () -> List.of(status(stranger), status(honest)));
+    ExecutorService threads = Executors.newFixedThreadPool(pairs);
+    try {
+      for (Future<List<Integer>> statuses : threads.invokeAll(senders)) {
+        assertThat(statuses.get()).containsExactly(401, 200);
+      }
+    } finally {
+      threads.shutdownNow();
+    }
   }
 
   @Test
-  void aLongValueIsNotKeptInMemory() throws EarlyResponse {
+  void onlyTheStartAndTheEndOfACompressedBodyAreParsed() throws IOException {
+    String large = field(MIB);
+    String small = field(30_000);
+    assertThat(status(gzip("{" + small + "," + TOKEN + "," + large + "}"))).isEqualTo(200);
+    assertThat(status(gzip("{" + large + "," + TOKEN + "," + small + "}\n"))).isEqualTo(200);
+    assertThat(status(gzip("{" + field(24 * MIB) + "," + TOKEN + "}"))).isEqualTo(200);
+    assertThat(status(gzip("{" + field(26 * MIB) + "," + TOKEN + "}"))).isEqualTo(401);
+
+    String inTheMiddle = "{" + large + "," + TOKEN + "," + large + "}";
+    assertThat(status(gzip(inTheMiddle))).isEqualTo(401);
+    assertThat(status(plain(inTheMiddle))).isEqualTo(200);
+  }
+
+  @Test
+  void aTokenAtTheEndIsFoundAcrossTheBoundaryOfABufferOrAMember() throws IOException {
+    for (int bytes = 128 * 1024 - 40; bytes < 128 * 1024; bytes++) {
+      assertThat(status(gzip("{" + field(bytes) + "," + TOKEN + "}"))).isEqualTo(200);
+    }
+    assertThat(status(gzip("{" + field(MIB) + ",\"api_", "", "key\":\"\\u0073ecret\"}")))
+        .isEqualTo(200);
+  }
+
+  /** A token in an event would be stored, because only the top-level field is redacted. */
+  @Test
+  void aFieldOfTheSameNameInAnEventIsNotTheToken() throws IOException {
+    String start = "{" + field(MIB) + ",";
+    assertThat(status(gzip(start + "\"b\":[{" + TOKEN + "}]}"))).isEqualTo(401);
+    assertThat(status(gzip(start + "\"b\":{" + TOKEN + "}}"))).isEqualTo(401);
+    assertThat(status(gzip(start + "\"b\":{\"api_key\":\"x\"}," + TOKEN + "}"))).isEqualTo(200);
+  }
+
+  @Test
+  void deepNestingAndManyMembersAreRefused() throws IOException {
+    assertThat(status(gzip("{\"a\":" + "[".repeat(20 * MIB)))).isEqualTo(401);
+    assertThat(status(gzip("{" + field(MIB) + "," + TOKEN + ",\"a\":" + "[".repeat(30_000))))
+        .isEqualTo(401);
+    for (String member : List.of("", " ")) {
+      String bytes = new String(gzip(member).body(), ISO_8859_1);
+      assertThat(status(delivery("gzip", bytes.repeat(100_000).getBytes(ISO_8859_1))))
+          .isEqualTo(401);
+    }
+  }
+
+  @Test
+  void aLongValueIsNotKeptInMemory() throws IOException {
     String digits = "1".repeat(20 * MIB);
     ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
     for (String json :
-        new String[] {"{\"key\":\"%s\"}", "{\"%s\":1}", "{\"a\":%s}", "{\"a\":\"%s\"}"}) {
-      Delivery delivery = plain(json.formatted(digits));
-      long before = threads.getCurrentThreadAllocatedBytes();
+        new String[] {"{\"api_key\":\"%s\"}", "{\"%s\":1}", "{\"a\":%s}", "{\"a\":\"%s\"}"}) {
+      for (Delivery delivery :
+          List.of(plain(json.formatted(digits)), gzip(json.formatted(digits)))) {
+        long before = threads.getCurrentThreadAllocatedBytes();
 
-      assertThat(new BodyTokenFinder(1).find(delivery, "key")).as(json).isEmpty();
+        assertThat(status(delivery)).as(json).isEqualTo(401);
 
-      assertThat(threads.getCurrentThreadAllocatedBytes() - before).as(json).isLessThan(10 * MIB);
+        assertThat(threads.getCurrentThreadAllocatedBytes() - before).as(json).isLessThan(10 * MIB);
+      }
     }
   }
 
-  private static String tokenAfter(int bytes) {
-    return "{\"batch\":[\"" + "x".repeat(bytes) + "\"],\"key\":\"secret\"}";
+  private int status(Delivery delivery) {
+    try {
+      var unused = authenticator.authenticate(delivery);
+      return 200;
+    } catch (EarlyResponse e) {
+      return e.response().status();
+    }
+  }
+
+  private static String field(int bytes) {
+    return "\"batch\":[\"" + "x".repeat(bytes) + "\"]";
   }
 
   private static Delivery plain(String json) {
-    return new Delivery("o", "s", name -> Optional.empty(), json.getBytes(UTF_8), Instant.EPOCH);
+    return delivery("identity", json.getBytes(UTF_8));
   }
 
-  private static Delivery gzip(String json) throws IOException {
+  private static Delivery gzip(String... members) throws IOException {
     ByteArrayOutputStream body = new ByteArrayOutputStream();
-    try (OutputStream out = new GZIPOutputStream(body)) {
-      out.write(json.getBytes(UTF_8));
+    for (String member : members) {
+      try (OutputStream out = new GZIPOutputStream(body)) {
+        out.write(member.getBytes(UTF_8));
+      }
     }
-    return new Delivery("o", "s", name -> Optional.of("gzip"), body.toByteArray(), Instant.EPOCH);
+    return delivery("gzip", body.toByteArray());
+  }
+
+  private static Delivery delivery(String encoding, byte[] body) {
+    RequestHeaders headers =
+        name -> Optional.of(encoding).filter(any -> name.equals("Content-Encoding"));
+    return new Delivery("acme", "custom-posthog", headers, body, Instant.EPOCH);
   }
 }
