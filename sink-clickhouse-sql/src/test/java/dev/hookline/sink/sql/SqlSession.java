@@ -2,11 +2,14 @@ package dev.hookline.sink.sql;
 
 import com.clickhouse.client.api.Client;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
+import java.io.File;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.apache.flink.configuration.Configuration;
 import org.apache.flink.table.api.TableEnvironment;
+import org.apache.flink.util.FileUtils;
 
 /** A session of Flink SQL, and a ClickHouse client with a database of its own. */
 final class SqlSession implements AutoCloseable {
@@ -15,6 +18,8 @@ final class SqlSession implements AutoCloseable {
   private final EmbeddedClickHouse server;
   private final Client client;
   private final TableEnvironment flink;
+  private final File checkpoints =
+      new File(System.getProperty("java.io.tmpdir"), "checkpoints-" + UUID.randomUUID());
 
   SqlSession(EmbeddedClickHouse server, String runtimeMode) {
     this.server = server;
@@ -31,6 +36,8 @@ final class SqlSession implements AutoCloseable {
                 Map.of(
                     "execution.runtime-mode",
                     runtimeMode,
+                    "execution.checkpointing.dir",
+                    checkpoints.toURI().toString(),
                     "parallelism.default",
                     "2",
                     "restart-strategy.type",
@@ -51,9 +58,12 @@ final class SqlSession implements AutoCloseable {
 
   /** Declares Flink's table {@code t} for {@code shop.t}. */
   void declare(String columns) {
-    flink.executeSql(
-        "CREATE TABLE t (%s) WITH ('connector' = 'hookline-clickhouse', 'database-name' = 'shop', 'table-name' = 't', %s)"
-            .formatted(columns, serverOptions()));
+    flink.executeSql(declaration(columns));
+  }
+
+  String declaration(String columns) {
+    return "CREATE TABLE t (%s) WITH ('connector' = 'hookline-clickhouse', 'database-name' = 'shop', 'table-name' = 't', %s)"
+        .formatted(columns, serverOptions());
   }
 
   String serverOptions() {
@@ -70,6 +80,8 @@ final class SqlSession implements AutoCloseable {
   public void close() {
     try (client) {
       clickHouse("DROP DATABASE shop SYNC");
+    } finally {
+      FileUtils.deleteDirectoryQuietly(checkpoints);
     }
   }
 }

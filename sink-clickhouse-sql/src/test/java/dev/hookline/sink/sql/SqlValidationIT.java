@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.testsupport.junit.ServersExtension;
+import java.util.Map;
+import org.apache.flink.configuration.Configuration;
+import org.apache.flink.table.api.TableEnvironment;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -91,6 +94,25 @@ class SqlValidationIT {
     session.flink().executeSql("CREATE TABLE endless (id INT) WITH ('connector' = 'datagen')");
 
     assertThatThrownBy(() -> plan(statement)).hasStackTraceContaining(reason);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"streaming, false", "batch, true"})
+  void aJobWithoutCheckpointsNeedsADirectory(String runtimeMode, boolean hasInterval) {
+    create(APPENDING);
+    TableEnvironment flink =
+        TableEnvironment.create(
+            Configuration.fromMap(Map.of("execution.runtime-mode", runtimeMode)));
+    if (hasInterval) {
+      flink.getConfig().set("execution.checkpointing.interval", "1s");
+    }
+    flink.executeSql(session.declaration(COLUMNS));
+    String insert = "EXPLAIN JSON_EXECUTION_PLAN INSERT INTO t /*+ OPTIONS(%s) */ VALUES (1, 2)";
+
+    assertThatThrownBy(() -> flink.executeSql(insert.formatted("'sink.uid' = 'a'")))
+        .hasStackTraceContaining("sink.blocks-directory");
+    flink.executeSql(insert.formatted("'sink.blocks-directory' = 'file:///blocks'"));
+    flink.executeSql(insert.formatted("'sink.delivery-guarantee' = 'at-least-once'"));
   }
 
   @Test

@@ -230,6 +230,8 @@ public final class ClickHouseSinkBuilder<T> {
    * Sets the directory for uncommitted blocks that exceed {@link #maxUncommittedBytes}. The default
    * is {@code clickhouse-blocks} in {@code execution.checkpointing.dir}. A checkpoint or savepoint
    * stores only the paths of these files, so the directory must be as durable as the checkpoints.
+   * An exactly-once job without checkpoints also records its commit there, and is refused without a
+   * directory.
    *
    * @param directory a path or URI in a file system that Flink supports, shared by all TaskManagers
    */

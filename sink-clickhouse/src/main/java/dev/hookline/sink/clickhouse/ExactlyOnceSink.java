@@ -74,8 +74,8 @@ record ExactlyOnceSink<T>(
   @Override
   public DataStream<CommittableMessage<PendingBlock>> addPreCommitTopology(
       DataStream<CommittableMessage<PendingBlock>> blocks) {
-    JobValidator.validate(blocks);
     checkpoints.set(JobCheckpoints.of(blocks.getExecutionEnvironment()));
+    JobValidator.validate(blocks, checkpoints.get().blockFiles(writers.settings()).isPresent());
     return PreCommitTopology.separateTasks(blocks);
   }
 

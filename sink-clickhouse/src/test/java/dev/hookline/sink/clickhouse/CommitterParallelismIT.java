@@ -110,10 +110,14 @@ class CommitterParallelismIT {
   }
 
   @Test
-  void commitsEveryBlockInBatchMode(@InjectMiniCluster MiniCluster flink) throws Exception {
+  void commitsEveryBlockInBatchMode(@InjectMiniCluster MiniCluster flink, @TempDir Path directory)
+      throws Exception {
     ExactTable table = ExactTable.create(server, "batch");
     StreamExecutionEnvironment env = env(table, ExecutionConfig.PARALLELISM_DEFAULT, 0);
     env.setRuntimeMode(RuntimeExecutionMode.BATCH);
+    env.configure(
+        new Configuration()
+            .set(CheckpointingOptions.CHECKPOINTS_DIRECTORY, directory.toUri().toString()));
     StreamGraph graph = env.getStreamGraph();
 
     flink.submitJob(graph).get(5, TimeUnit.MINUTES);

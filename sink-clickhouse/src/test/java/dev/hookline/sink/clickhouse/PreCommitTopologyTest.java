@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
 import java.util.Map;
+import org.apache.flink.api.common.RuntimeExecutionMode;
 import org.apache.flink.api.connector.sink2.Sink;
 import org.apache.flink.configuration.Configuration;
 import org.apache.flink.core.execution.CheckpointingMode;
@@ -13,6 +14,8 @@ import org.apache.flink.streaming.api.environment.StreamExecutionEnvironment;
 import org.apache.flink.streaming.api.graph.StreamEdge;
 import org.apache.flink.streaming.api.graph.StreamGraph;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class PreCommitTopologyTest {
   private static final String COMMITTER = "Committer";
@@ -50,6 +53,20 @@ class PreCommitTopologyTest {
 
     assertThatThrownBy(env::getStreamGraph)
         .hasMessageContaining("set execution.checkpointing.interval");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"BATCH, true", "BATCH, false", "AUTOMATIC, true", "STREAMING, false"})
+  void refusesAJobWithNeitherCheckpointsNorADirectory(
+      RuntimeExecutionMode mode, boolean hasInterval) {
+    StreamExecutionEnvironment env = new StreamExecutionEnvironment().setRuntimeMode(mode);
+    if (hasInterval) {
+      env.enableCheckpointing(1000);
+    }
+    env.fromSequence(1, 10).sinkTo(sink());
+
+    assertThatThrownBy(env::getStreamGraph)
+        .hasMessageContaining("set execution.checkpointing.dir or blocksDirectory");
   }
 
   @Test

@@ -36,12 +36,20 @@ public record JobCheckpoints(Duration interval, String directory, long submitted
         System.currentTimeMillis());
   }
 
-  /** Returns the guard for a writer or committer; empty if the job takes checkpoints. */
+  /**
+   * Returns the guard for a writer or committer; empty if the job takes checkpoints. {@link
+   * JobValidator} has ensured that any other job has a directory.
+   */
   public Optional<RerunGuard> rerunGuard(
       SinkSettings sink, InitContext context, MetricGroup operator) {
     return interval.isZero()
         ? Optional.of(
-            new RerunGuard(blockFiles(sink), sink.target(), submittedAtMillis, context, operator))
+            new RerunGuard(
+                blockFiles(sink).orElseThrow(),
+                sink.target(),
+                submittedAtMillis,
+                context,
+                operator))
         : Optional.empty();
   }
 

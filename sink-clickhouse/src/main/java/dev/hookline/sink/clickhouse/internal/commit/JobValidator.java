@@ -21,7 +21,7 @@ public final class JobValidator {
    * Throws an {@link IllegalStateException} if the job would never commit, or could commit a row
    * twice.
    */
-  public static void validate(DataStream<?> blocks) {
+  public static void validate(DataStream<?> blocks, boolean hasDirectory) {
     StreamExecutionEnvironment env = blocks.getExecutionEnvironment();
     if (hasCheckpoints(env)) {
       if (env.getCheckpointConfig().getCheckpointingConsistencyMode()
@@ -39,6 +39,12 @@ public final class JobValidator {
       throw new IllegalStateException(
           "the stream is unbounded and the job has no checkpoints, so the sink would never write:"
               + " set execution.checkpointing.interval");
+    } else if (!hasDirectory) {
+      throw new IllegalStateException(
+          "the job takes no checkpoints (batch mode never does) and the sink has no directory to"
+              + " record its commit, so a JobManager failover could write rows twice: set"
+              + " execution.checkpointing.dir or blocksDirectory (sink.blocks-directory in SQL) to"
+              + " a directory that all TaskManagers share, or use the delivery mode AT_LEAST_ONCE");
     }
   }
 

@@ -6,10 +6,8 @@ import dev.hookline.sink.clickhouse.internal.block.PendingBlock;
 import dev.hookline.sink.clickhouse.internal.block.TableIdentity;
 import dev.hookline.sink.clickhouse.internal.settings.TargetTable;
 import java.io.IOException;
-import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import org.apache.flink.api.connector.sink2.InitContext;
 import org.apache.flink.core.fs.Path;
@@ -30,12 +28,10 @@ public final class RerunGuard {
   /** Keeps a statement below ClickHouse's max_query_size. */
   private static final int TOKENS_PER_STATEMENT = 5000;
 
-  private final Optional<Path> directory;
+  private final Path directory;
   private final String job;
   private final TargetTable table;
-  private final long submittedAtMillis;
   private final String subtask;
-  private final int attempt;
   private final Set<String> ownFiles = new HashSet<>();
 
   /**
@@ -44,37 +40,29 @@ public final class RerunGuard {
    * @param root the block directory of the sink's table
    */
   public RerunGuard(
-      Optional<Path> root,
+      Path root,
       TargetTable table,
       long submittedAtMillis,
       InitContext context,
       MetricGroup operator) {
     this.job = context.getJobInfo().getJobId().toString();
-    this.directory = root.map(path -> new RecordDirectory(path).resolve(submittedAtMillis, job));
+    this.directory = new RecordDirectory(root).resolve(submittedAtMillis, job);
     this.table = table;
-    this.submittedAtMillis = submittedAtMillis;
     this.subtask =
         operator.getAllVariables().get("<operator_id>")
             + "_"
             + context.getTaskInfo().getIndexOfThisSubtask()
             + "_";
-    this.attempt = context.getTaskInfo().getAttemptNumber();
   }
 
   /** Fails if this writer has run before, and any subtask may have inserted rows. */
   public void beforeWriting() throws IOException {
-    if (directory.isEmpty()) {
-      if (attempt > 0) {
-        throw rerun();
-      }
-      return;
-    }
     String started = subtask + "started";
     List<String> files = list();
     if (files.contains(started) && files.stream().anyMatch(name -> name.endsWith(CLEANUP))) {
       throw rerun();
     }
-    AttemptDirectory.create(new Path(directory.get(), started), new byte[0]);
+    AttemptDirectory.create(new Path(directory, started), new byte[0]);
   }
 
   /**
@@ -82,9 +70,6 @@ public final class RerunGuard {
    * recorded other blocks, which a TaskManager can do even after Flink has given it up.
    */
   public void beforeCommit(List<PendingBlock> blocks) throws IOException {
-    if (directory.isEmpty()) {
-      return;
-    }
     List<String> tokens = blocks.stream().map(block -> "'" + block.token() + "'").sorted().toList();
     StringBuilder statements = new StringBuilder();
     for (int from = 0; from < tokens.size(); from += TOKENS_PER_STATEMENT) {
@@ -96,7 +81,7 @@ public final class RerunGuard {
     }
     String own = subtask + TableIdentity.hash(statements.toString()) + CLEANUP;
     ownFiles.add(own);
-    AttemptDirectory.create(new Path(directory.get(), own), statements.toString().getBytes(UTF_8));
+    AttemptDirectory.create(new Path(directory, own), statements.toString().getBytes(UTF_8));
     if (list().stream()
         .anyMatch(
             name ->
@@ -107,27 +92,19 @@ public final class RerunGuard {
 
   /** Says how to remove the rows of a job that has failed. */
   public String cleanup() {
-    String withoutDirectory =
-        "delete the rows whose UUIDv7ToDateTime(ingest_block) is after %s, if no other job has written any (with execution.checkpointing.dir or blocksDirectory, the sink lists its blocks)"
-            .formatted(Instant.ofEpochMilli(submittedAtMillis));
-    return "Before you submit the job again, clean up the table: %s. Repeat that with the name of each view's target table that has ingest_block. For a Distributed table, put in the name of its local table, on each shard. Do the same for every other sink of this job."
-        .formatted(
-            directory
-                .map(path -> "run the DELETE statements in " + ofAllTables(path) + "/*" + CLEANUP)
-                .orElse(withoutDirectory));
+    return "Before you submit the job again, clean up the table: run the DELETE statements in %s/*%s. Repeat that with the name of each view's target table that has ingest_block. For a Distributed table, put in the name of its local table, on each shard. Do the same for every other sink of this job."
+        .formatted(ofAllTables(), CLEANUP);
   }
 
   /**
    * Returns a glob, because the first sink that fails ends the job before the others can report.
    */
-  private String ofAllTables(Path own) {
-    return own.getParent().getParent().getParent() + "/*/commits/*_" + job;
+  private String ofAllTables() {
+    return directory.getParent().getParent().getParent() + "/*/commits/*_" + job;
   }
 
   private List<String> list() throws IOException {
-    return AttemptDirectory.list(directory.orElseThrow()).stream()
-        .map(file -> file.getPath().getName())
-        .toList();
+    return AttemptDirectory.list(directory).stream().map(file -> file.getPath().getName()).toList();
   }
 
   private SuppressRestartsException rerun() {
