@@ -14,6 +14,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -55,8 +56,8 @@ public record ConnectionStore(Path directory) {
   public record PreviousSecret(Secret value, Instant until) {}
 
   /**
-   * The time at which {@code hookline connect} last ran. The file's modification time would not do,
-   * because Kubernetes sets it anew in each pod.
+   * The time at which {@code hookline connect} last stored access to the provider's API. The file's
+   * modification time would not do, because Kubernetes sets it anew in each pod.
    */
   public record Connected(Instant at) {}
 
@@ -115,8 +116,8 @@ public record ConnectionStore(Path directory) {
   }
 
   /**
-   * Returns when {@code hookline connect} last ran for a connection. If the file does not record
-   * that, returns the file's modification time.
+   * Returns the time in a connection's {@link Connected} section. If the file does not record that,
+   * returns the file's modification time.
    */
   public Instant connectedAt(Key key) {
     try {
@@ -134,6 +135,33 @@ public record ConnectionStore(Path directory) {
   public void write(Key key, JsonNode sections) {
     replaceDemoSecrets();
     writeFile(file(key, "yaml"), sections);
+  }
+
+  /**
+   * Creates a connection's file, or merges the sections into it. The rest of the file stays as it
+   * is, including comments: a section keeps its other keys, and a list keeps its items.
+   *
+   * @param whole the names of sections that replace the stored ones instead
+   */
+  public void update(Key key, JsonNode sections, Set<String> whole) {
+    Path file = file(key, "yaml");
+    String before = Files.exists(file) ? SettingFile.read("", file) : "";
+    if (!(new YamlTree(before).root() instanceof Map)) {
+      write(key, sections);
+      return;
+    }
+    YamlEditor editor = new YamlEditor(before, new References(directory, Map.of()));
+    for (var section : sections.properties()) {
+      if (whole.contains(section.getKey())) {
+        editor.set(List.of(section.getKey()), section.getValue());
+      } else {
+        editor.merge(List.of(section.getKey()), section.getValue());
+      }
+    }
+    if (!editor.text().equals(before)) {
+      var unused = new YamlTree(editor.text()); // never replace secrets with an unreadable file
+      writeFile(file, editor.text().stripTrailing());
+    }
   }
 
   /**

@@ -3,6 +3,7 @@ package dev.hookline.cli.connect;
 import static dev.hookline.clients.JsonObjects.object;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.Sleeper;
@@ -114,21 +115,23 @@ final class AppSetup {
     // Stored before anything else can fail: GitHub never shows the key again.
     String secret = app.path("webhook_secret").asText("");
     String installPage = app.path("html_url").asText() + "/installations/new";
-    save(
-        List.of(secret.isBlank() ? ConnectionStore.newSecret() : new Secret(secret)),
-        app.path("id").asText(),
-        app.path("pem").asText(),
-        installPage);
-    print("The App is created. Its key and its secret are in " + file());
-    return installPage;
-  }
-
-  private void save(List<Secret> secrets, String appId, String key, String installPage) {
-    JsonNode github = object("url", api, "owner", owner, "appId", appId, "appKey", key);
+    ObjectNode github =
+        object(
+            "url",
+            api,
+            "owner",
+            owner,
+            "appId",
+            app.path("id").asText(),
+            "appKey",
+            app.path("pem").asText());
+    github.putNull("token"); // an earlier token would be used instead of the App
     connection.save(
-        secrets,
+        List.of(secret.isBlank() ? ConnectionStore.newSecret() : new Secret(secret)),
         Optional.of(url),
         object("api", github, "app", object("installPage", installPage)));
+    print("The App is created. Its key and its secret are in " + file());
+    return installPage;
   }
 
   /**
@@ -151,11 +154,7 @@ final class AppSetup {
             : Optional.of("the gateway lacks the file above");
     // The worker's tasks have been failing while the App was not installed. Saving the connection
     // again makes the worker restart them immediately.
-    save(
-        connection.secrets(),
-        github.appId().orElseThrow(),
-        github.appKey().orElseThrow().reveal(),
-        page);
+    connection.save(connection.secrets(), Optional.of(url), object("api", object("url", api)));
     if (problem.isEmpty()) {
       problem = deliveryCheck.awaitDelivery(timeout);
     }

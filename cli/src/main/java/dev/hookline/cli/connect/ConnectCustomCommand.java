@@ -5,13 +5,13 @@ import static dev.hookline.clients.JsonObjects.object;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.hookline.clients.HooklineException;
+import dev.hookline.cli.Terminal;
 import dev.hookline.config.Settings;
 import dev.hookline.provider.custom.CustomSources;
 import dev.hookline.provider.custom.SourceDescription;
 import dev.hookline.secrets.ConnectedSecrets;
-import dev.hookline.secrets.OrganisationConfig;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -54,36 +54,31 @@ final class ConnectCustomCommand extends ConnectSenderCommand {
   @Override
   protected ObjectNode sections(ConnectSession connection) {
     SourceDescription next = descriptions().get(source());
-    if (previousDescription(connection)
-        .filter(previous -> !previous.identifiesLike(next))
-        .isPresent()) {
-      connection
-          .terminal()
-          .log(
-              "warning: 'each', 'id', 'type', 'time', 'timeUnit' or 'timeZone' has changed, so a stored event that is sent again can count twice."
-                  + " Do not send old events again; 'hookline rejects replay' recovers conflicts safely. For a sender of other events, restore the old description, and connect this file under another name.");
+    connection
+        .currentDescription(context.environment())
+        .ifPresent(current -> warnOfChanges(current, next, connection.terminal()));
+    SourceDescription written =
+        Settings.read(file, keys -> Settings.of(SourceDescription.class, keys));
+    if (connection.description().equals(Optional.of(written))) {
+      return object();
     }
     JsonNode description = Settings.read(file, new ObjectMapper()::valueToTree);
     return object(ConnectedSecrets.DESCRIPTION, description);
   }
 
-  /** Returns the source's current description, or empty if the source is new. */
-  private Optional<SourceDescription> previousDescription(ConnectSession connection) {
-    OrganisationConfig configured;
-    try {
-      configured =
-          connection.installation().organisation(connection.key().org(), context.environment());
-    } catch (HooklineException e) { // the gateway's file may be on another machine
-      configured = new OrganisationConfig(Map.of(), Optional.empty());
+  private static void warnOfChanges(
+      SourceDescription current, SourceDescription next, Terminal terminal) {
+    if (!current.identifiesLike(next)) {
+      terminal.log(
+          "warning: the new description gives events another id, type or time, so a stored event that is sent again can count twice."
+              + " Do not send old events again; 'hookline rejects replay' recovers conflicts safely. For a sender of other events, restore the old description, and connect this file under another name.");
     }
-    if (connection.secrets().isEmpty() && !configured.secrets().containsKey(source())) {
-      return Optional.empty();
+    List<String> exposed =
+        current.redact().stream().filter(path -> !next.redact().contains(path)).toList();
+    if (!exposed.isEmpty()) {
+      terminal.log(
+          "warning: 'redact' no longer lists %s. To keep these fields out, add them to the file and run this again."
+              .formatted(exposed));
     }
-    SourceDescription fallback =
-        configured.sources().getOrDefault(source(), CustomSources.shipped().get(source()));
-    return connection
-        .description()
-        .or(() -> Optional.ofNullable(fallback))
-        .map(written -> CustomSources.resolve(source(), written));
   }
 }

@@ -30,6 +30,9 @@ public abstract class ConnectSecretCommand extends InstallationCommand {
   private final String source;
   private final String instructions;
 
+  /** The description that applies to the source after this run, by the source's name, if any. */
+  Map<String, SourceDescription> described = Map.of();
+
   @Parameters(
       index = "0",
       paramLabel = "ORG",
@@ -100,17 +103,26 @@ public abstract class ConnectSecretCommand extends InstallationCommand {
   public Integer call() throws IOException, InterruptedException {
     // Validate the description and the secrets before storing them, because invalid ones would
     // prevent the gateway from reloading its settings and from starting.
-    OrganisationConfig organisation =
-        new OrganisationConfig(Map.of(), descriptions(), Optional.empty());
+    described = new OrganisationConfig(Map.of(), descriptions(), Optional.empty()).sources();
     ConnectionStore.Key key = new ConnectionStore.Key(org, source());
     try (ConnectSession connection = ConnectSession.open(context, installationOption, key)) {
+      if (described.isEmpty()) {
+        connection
+            .currentDescription(context.environment())
+            .ifPresent(current -> described = Map.of(key.source(), current));
+      }
       Optional<String> address = url.or(connection::knownUrl);
       List<Secret> secrets = secrets(connection.secrets());
       if (!secrets.isEmpty()) {
         var unused =
-            organisation.withSecrets(
-                Map.of(key.source(), WebhookSecret.listOf(secrets.toArray(Secret[]::new))));
-        connection.save(secrets, address, sections(connection));
+            new OrganisationConfig(
+                Map.of(key.source(), WebhookSecret.listOf(secrets.toArray(Secret[]::new))),
+                described,
+                Optional.empty());
+        // Only a new connection takes over the URL of another, because a URL changes what the
+        // worker does.
+        connection.save(
+            secrets, connection.secrets().isEmpty() ? address : url, sections(connection));
         connection.activate();
       }
       Terminal terminal = connection.terminal();

@@ -1,17 +1,13 @@
 package dev.hookline.cli.connect;
 
-import static dev.hookline.clients.JsonObjects.object;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static picocli.CommandLine.Model.UsageMessageSpec.SECTION_KEY_COMMAND_LIST;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.cli.CliContext;
-import dev.hookline.clients.HooklineException;
 import dev.hookline.config.Secret;
 import dev.hookline.provider.custom.CustomSources;
 import dev.hookline.provider.custom.SourceDescription;
 import dev.hookline.provider.standardwebhooks.StandardWebhooksProvider;
-import dev.hookline.secrets.ConnectedSecrets;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -118,7 +114,7 @@ class ConnectSenderCommand extends ConnectSecretCommand {
   }
 
   private boolean isShipped() {
-    return descriptions().values().stream()
+    return described.values().stream()
         .allMatch(CustomSources.shipped().get(source())::identifiesLike);
   }
 
@@ -135,25 +131,6 @@ class ConnectSenderCommand extends ConnectSecretCommand {
   }
 
   /**
-   * Carries over the stored {@code redact} list, so that adding a secret does not turn off the
-   * redaction. Fails if the list is part of a complete description from {@code connect custom},
-   * which would be overwritten.
-   */
-  @Override
-  protected ObjectNode sections(ConnectSession connection) {
-    Optional<SourceDescription> stored =
-        connection.description().filter(description -> !description.redact().isEmpty());
-    if (stored.isEmpty()) {
-      return object();
-    } else if (stored.get().signature().isPresent()) {
-      throw HooklineException.error(
-          "%s has its own description with 'redact', which this would remove; run 'hookline connect custom %s FILE' instead"
-              .formatted(source(), connection.key().org()));
-    }
-    return object(ConnectedSecrets.DESCRIPTION, object("redact", stored.get().redact()));
-  }
-
-  /**
    * Generates a hex secret for a source that uses a token, so that it needs no escaping in a URL,
    * and a Base64 secret otherwise.
    */
@@ -164,7 +141,7 @@ class ConnectSenderCommand extends ConnectSecretCommand {
 
   private boolean usesToken() {
     SourceDescription description =
-        descriptions().getOrDefault(source(), CustomSources.shipped().get(source()));
+        described.getOrDefault(source(), CustomSources.shipped().get(source()));
     return description != null && description.usesToken();
   }
 

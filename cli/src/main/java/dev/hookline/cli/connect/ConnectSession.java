@@ -22,8 +22,10 @@ import dev.hookline.config.ConnectionStore;
 import dev.hookline.config.Secret;
 import dev.hookline.contract.ContentHash;
 import dev.hookline.contract.EventIdentity;
+import dev.hookline.provider.custom.CustomSources;
 import dev.hookline.provider.custom.SourceDescription;
 import dev.hookline.secrets.ConnectedSecrets;
+import dev.hookline.secrets.OrganisationConfig;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.channels.FileChannel;
@@ -32,7 +34,9 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 
 /**
@@ -162,6 +166,28 @@ public final class ConnectSession implements AutoCloseable {
   }
 
   /**
+   * Returns the description by which the gateway reads a custom source now: the stored one, the one
+   * in the gateway's file, or the shipped one. Empty if the source is new or not a custom one.
+   */
+  Optional<SourceDescription> currentDescription(Map<String, String> environment) {
+    OrganisationConfig configured;
+    try {
+      configured = installation.organisation(key.org(), environment);
+    } catch (HooklineException e) { // the gateway's file may be on another machine
+      configured = new OrganisationConfig(Map.of(), Optional.empty());
+    }
+    String source = key.source();
+    if (secrets().isEmpty() && !configured.secrets().containsKey(source)) {
+      return Optional.empty();
+    }
+    SourceDescription fallback =
+        configured.sources().getOrDefault(source, CustomSources.shipped().get(source));
+    return description()
+        .or(() -> Optional.ofNullable(fallback))
+        .map(written -> CustomSources.resolve(source, written));
+  }
+
+  /**
    * Returns the gateway's public URL as stored for this connection. Falls back to the URL stored
    * for any other connection.
    */
@@ -175,27 +201,24 @@ public final class ConnectSession implements AutoCloseable {
   }
 
   /**
-   * Writes the connection file with the webhook secrets, the gateway's public URL and the given
-   * additional sections. A previous secret from a rotation is kept, with its expiry time.
+   * Adds the webhook secrets, the gateway's public URL and the given sections to the connection
+   * file, and keeps everything else in it. Only a description replaces the stored one as a whole.
    */
   public void save(List<Secret> secrets, Optional<String> url, ObjectNode sections) {
-    List<String> values = secrets.stream().map(Secret::reveal).toList();
-    Optional<ConnectionStore.Webhook> stored = store.webhook(key);
+    boolean isNew = secrets().isEmpty();
+    ObjectNode webhook = sections.putObject("webhook");
+    url.ifPresent(address -> webhook.put("url", address));
     // A description also gets a new revision, so that activate() waits until the gateway has loaded
     // it.
-    String revision =
-        stored
-            .filter(
-                old -> old.secrets().equals(secrets) && !sections.has(ConnectedSecrets.DESCRIPTION))
-            .map(ConnectionStore.Webhook::revision)
-            .orElseGet(() -> UUID.randomUUID().toString().substring(0, 8));
-    ObjectNode webhook = object("secrets", values, "url", url.orElse(null), "revision", revision);
-    stored
-        .flatMap(ConnectionStore.Webhook::previous)
-        .map(old -> object("value", old.value().reveal(), "until", old.until().toString()))
-        .ifPresent(previous -> webhook.set("previous", previous));
-    sections.set("connected", object("at", Instant.now().toString()));
-    store.write(key, sections.set("webhook", webhook));
+    if (!secrets().containsAll(secrets) || sections.has(ConnectedSecrets.DESCRIPTION)) {
+      secrets.stream().map(Secret::reveal).forEach(webhook.putArray("secrets")::add);
+      webhook.put("revision", UUID.randomUUID().toString().substring(0, 8));
+    }
+    // A new time makes the worker restart the connection's tasks.
+    if (isNew || sections.has("api")) {
+      sections.set("connected", object("at", Instant.now().toString()));
+    }
+    store.update(key, sections, Set.of(ConnectedSecrets.DESCRIPTION));
   }
 
   /**

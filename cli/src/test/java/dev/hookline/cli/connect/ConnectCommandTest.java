@@ -9,6 +9,7 @@ import dev.hookline.cli.installation.Installations;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.Sleeper;
 import dev.hookline.config.ConnectionStore;
+import dev.hookline.config.Secret;
 import dev.hookline.provider.Provider;
 import dev.hookline.provider.custom.CustomProvider;
 import dev.hookline.provider.custom.SourceDescription;
@@ -18,7 +19,9 @@ import dev.hookline.reconciler.fake.FakeApiServer;
 import dev.hookline.reconciler.fake.GitHubManifests;
 import dev.hookline.reconciler.fake.GitLabHooks;
 import dev.hookline.secrets.ConnectedSecrets;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -41,6 +44,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ConnectCommandTest {
   private static final ConnectionStore.Key KEY = new ConnectionStore.Key("acme", "github");
@@ -241,6 +246,94 @@ class ConnectCommandTest {
   }
 
   @Test
+  void aSecondRunKeepsTheUsersDescriptionOfAShippedSource(@TempDir Path directory)
+      throws IOException {
+    Path file =
+        Files.writeString(
+            directory.resolve("backend.yaml"),
+            "{signature: 'header:S', key: base64, id: event_id}");
+    connect("custom", "acme", file.toString());
+    Path stored = store().file(new ConnectionStore.Key("acme", "custom-backend"), "yaml");
+    String before = Files.readString(stored);
+    connect("jira", "acme", "--url", "https://hooks.example.org");
+
+    assertThat(connect("backend", "acme").out()).contains("Secret   whsec_").doesNotContain("curl");
+    assertThat(stored).hasContent(before);
+    assertThat(connect("custom", "acme", file.toString()).err()).doesNotContain("warning");
+    assertThat(stored).hasContent(before);
+    assertThat(addSecret("backend", "not-base64!").err()).contains("base64");
+    assertThat(stored).hasContent(before);
+
+    assertThat(addSecret("backend", "whsec_" + "A".repeat(32)).out()).contains("stored: 2");
+    assertThat(stored).content().contains("event_id");
+  }
+
+  @Test
+  void aRunChangesOnlyTheValuesThatItWasGiven() throws IOException {
+    connect("stripe", "acme");
+    Path stored = store().file(new ConnectionStore.Key("acme", "custom-stripe"), "yaml");
+    Files.writeString(stored.resolveSibling("shop"), "first");
+    String byHand =
+        """
+        # Ask the billing team.
+        webhook:
+          secrets:
+            - "${file:shop}" # the shop
+          url: https://old.example.org # the proxy
+        description: {redact: [data.object.email]}
+        owner: billing
+        """;
+    Files.writeString(stored, byHand);
+
+    connect("stripe", "acme");
+    assertThat(stored).hasContent(byHand);
+
+    connect("stripe", "acme", "--url", "https://new.example.org");
+    addSecret("stripe", "second");
+    assertThat(Files.readString(stored).replaceFirst(".*revision.*\n", ""))
+        .isEqualTo(
+            byHand
+                .replace("https://old.example.org", "\"https://new.example.org\"")
+                .replace("the shop\n", "the shop\n    - \"second\"\n"));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          id: id                | id: id, cloudEvents: true | count twice
+          type: t               | type: t, tokenField: key  | count twice
+          id: id, redact: [a, b] | id: id, redact: [a]      | no longer lists [b]
+          """)
+  void aDescriptionWithARiskyChangeGetsAWarning(
+      String before, String after, String warning, @TempDir Path directory) throws IOException {
+    Path file = directory.resolve("billing.yaml");
+    Files.writeString(file, "{signature: token, " + before + "}");
+    connect("custom", "acme", file.toString());
+    Files.writeString(file, "{signature: token, " + after + "}");
+
+    assertThat(connect("custom", "acme", file.toString()).err()).contains(warning);
+    assertThat(connect("custom", "acme", file.toString()).err()).doesNotContain("warning");
+  }
+
+  @Test
+  void anAppReplacesATokenButKeepsTheSecretOfAnEarlierWebhook() throws Exception {
+    connect("jira", "acme");
+    Files.writeString(
+        store().file(KEY, "yaml"),
+        "webhook: {secrets: [by-hand]}\napi: {token: old, url: '%s'}"
+            .formatted(AppManifest.apiOf(github.url())));
+
+    createApp();
+
+    assertThat(store().webhook(KEY).orElseThrow().secrets()).contains(new Secret("by-hand"));
+    ApiConfig.GitHub access = store().read(KEY, "api", ApiConfig.GitHub.class).orElseThrow();
+    assertThat(access.appId()).isPresent();
+    assertThat(access.token()).isEmpty();
+  }
+
+  @Test
   void aBackendGetsACurlLineWithItsToken() {
     assertThat(connect("backend", "acme").out())
         .containsPattern(
@@ -325,6 +418,16 @@ class ConnectCommandTest {
         home,
         environment,
         Stream.concat(Stream.of("connect"), Stream.of(arguments)).toArray(String[]::new));
+  }
+
+  private CommandRun addSecret(String source, String secret) {
+    InputStream stdin = System.in;
+    System.setIn(new ByteArrayInputStream((secret + "\n").getBytes(UTF_8)));
+    try {
+      return connect(source, "acme", "--secret");
+    } finally {
+      System.setIn(stdin);
+    }
   }
 
   private ConnectionStore store() throws IOException {

@@ -285,7 +285,12 @@ public record SourceDescription(
 
   /** Returns whether both descriptions give each event the same id, type and time. */
   public boolean identifiesLike(SourceDescription other) {
-    return each.equals(other.each)
+    // Without an id, the id is a hash of the payload, which a token changes: a form becomes JSON,
+    // and the token's field becomes null.
+    boolean hashesAlike = usesToken() == other.usesToken() && tokenField.equals(other.tokenField);
+    return (hashesAlike || !id.isEmpty())
+        && cloudEvents == other.cloudEvents
+        && each.equals(other.each)
         && id.equals(other.id)
         && type.equals(other.type)
         && time.equals(other.time)
