@@ -145,11 +145,11 @@ public final class TableErasure {
   }
 
   /**
-   * Computes all aggregates and derived tables again, and empties the derived tables that take over
-   * {@link #REFRESH_WAIT}.
+   * Computes the aggregates of some {@link #storedTables} and all derived tables again, and empties
+   * the derived tables that take over {@link #REFRESH_WAIT}.
    */
-  public void refreshOrEmpty() {
-    rebuildAggregates(table -> true);
+  public void refreshOrEmpty(Predicate<String> storedTables) {
+    rebuildAggregates(storedTables);
     refresher.refreshOrEmpty(REFRESH_WAIT);
   }
 

@@ -170,7 +170,7 @@ public final class UserTables {
    * emptied meanwhile.
    */
   public void refresh(Consumer<String> warnings) {
-    new TableErasure(client, warnings).refreshOrEmpty();
+    new TableErasure(client, warnings).refreshOrEmpty(table -> true);
   }
 
   /** Returns a message for each table that has lost rows which only a backup can bring back. */

@@ -48,6 +48,9 @@ final class RefreshJournal {
       SELECT DISTINCT partition AS id, block AS cutoff FROM erasure_sweeps
       WHERE startsWith(partition, {prefix:String}) LIMIT {limit:UInt32}""";
 
+  private static final String CHANGED_TABLES =
+      "SELECT DISTINCT splitByChar('/', partition)[-1] FROM erasure_sweeps WHERE startsWith(partition, {prefix:String})";
+
   private record Entry(String id, long cutoff) {}
 
   private final ClickHouseClient writer;
@@ -79,11 +82,13 @@ final class RefreshJournal {
   }
 
   /**
-   * Refreshes the computed tables, and empties those whose refresh is too slow. Afterwards no
-   * computed table has an erased value.
+   * Refreshes the aggregates of the changed tables and all derived tables, and empties those whose
+   * refresh is too slow. Afterwards no computed table has an erased value.
    */
   void refreshOrEmpty() {
-    tables.refreshOrEmpty();
+    // A concurrent sweep may have changed a table before this one reached it.
+    List<String> requested = writer.strings(Sql.of(CHANGED_TABLES).bind("prefix", DUE));
+    tables.refreshOrEmpty(table -> requested.contains(table) || hasEntry(table));
     insert(DONE + erasuresHash, 0);
     remove(entries);
   }
@@ -94,8 +99,7 @@ final class RefreshJournal {
    */
   void refreshIfDue() {
     if (entries.stream().anyMatch(entry -> entry.cutoff() == 0)) {
-      tables.rebuildAggregates(
-          table -> entries.stream().anyMatch(entry -> entry.id().endsWith("/" + table)));
+      tables.rebuildAggregates(this::hasEntry);
       Instant cutoff = tables.refreshCutoff();
       if (!tables.tryRefresh(cutoff, TableErasure.REFRESH_WAIT)) {
         insert(DUE + UUID.randomUUID(), cutoff.getEpochSecond());
@@ -109,6 +113,10 @@ final class RefreshJournal {
       }
     }
     remove(finished);
+  }
+
+  private boolean hasEntry(String table) {
+    return entries.stream().anyMatch(entry -> entry.id().endsWith("/" + table));
   }
 
   private List<Entry> read(String prefix) {

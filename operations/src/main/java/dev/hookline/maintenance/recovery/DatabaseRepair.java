@@ -68,14 +68,11 @@ public final class DatabaseRepair {
               + " in typed tables.");
     }
     unfilled.addAll(tables.findLostRows());
-    // An erasure sweep includes the refresh. It runs before the audit, which could otherwise see a
-    // half-finished sweep of the worker, and fail.
-    if (erasures.isEmpty()) {
-      tables.refresh(milestones);
-    } else {
-      erasures.sweep(progress);
-      erasures.warnings().forEach(milestones);
-    }
+    // The sweep runs before the audit, which could otherwise see a half-finished sweep of the
+    // worker, and fail.
+    erasures.sweep(progress);
+    erasures.warnings().forEach(milestones);
+    tables.refresh(milestones);
     return unfilled;
   }
 

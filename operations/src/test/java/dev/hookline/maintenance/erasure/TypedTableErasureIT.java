@@ -98,6 +98,33 @@ class TypedTableErasureIT {
   }
 
   @Test
+  void onlyTheAggregatesOfChangedTablesAreRebuiltAlsoAfterAKill() throws IOException {
+    shop.store("e1", ORDER.formatted(1, "email", "ann"));
+    shop.store("custom-other", "paid", "e2", 0, 0, ORDER.formatted(2, "email", "bob"));
+    String file = OrdersTable.FILE + "key: [cents]";
+    Files.writeString(home.resolve("others.yaml"), file.replace("custom-shop", "custom-other"));
+    shop.apply(file);
+    String build = "SELECT org FROM merge('^typed__others_current') WHERE startsWith(org, '#')";
+    List<String> unrelatedBuild = shop.run(build);
+
+    assertThatThrownBy(
+            () ->
+                erasures.sweep(
+                    step -> {
+                      if (step.startsWith("refreshing")) {
+                        throw new IllegalStateException("killed");
+                      }
+                    }))
+        .hasMessage("killed");
+    String emails = "SELECT email FROM migrated_own.orders_current";
+    assertThat(shop.run(emails)).containsExactly("ann@example.com");
+    erasures.sweep(step -> {});
+
+    assertThat(shop.run(emails)).containsExactly("NULL");
+    assertThat(shop.run(build)).hasSize(1).isEqualTo(unrelatedBuild);
+  }
+
+  @Test
   void anErasureDoesNotWaitForTheRowsOfOtherEvents() {
     shop.store("e1", ORDER.formatted(1, "email", "ann"));
     shop.store("e2", ORDER.formatted(2, "email", "bob"));
