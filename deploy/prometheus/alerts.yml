@@ -44,7 +44,7 @@ groups:
         for: 2m
         labels: {severity: critical}
         annotations:
-          summary: A typed table lacks rows, or a derived table does not refresh.
+          summary: A typed table lacks rows, a derived table does not refresh, or a table's file was refused.
           runbook: Run 'hookline status', which names the table and the repair.
 
       - alert: HooklinePartitionStalled

@@ -33,13 +33,6 @@ public final class TableSummaryReader {
       FROM ${table} FINAL WHERE org = {org:String} AND ${types}
       SETTINGS do_not_merge_across_partitions_select_final = 1""";
 
-  private static final String UNREADABLE =
-      """
-      SELECT count() AS unreadable FROM ${table} FINAL
-      WHERE NOT readable AND ${types}
-        AND toYYYYMM(payload_time) IN (SELECT toYYYYMM(payload_time) FROM ${table} WHERE NOT readable)
-      SETTINGS do_not_merge_across_partitions_select_final = 1""";
-
   /**
    * Lists the derived tables with their columns and the age of their last refresh. Each refresh
    * recreates the view's inner table, so the query uses that table's age, which needs no grant on
@@ -98,23 +91,6 @@ public final class TableSummaryReader {
     ResultRow.query(clickhouse, Sql.of(DERIVED_TABLES).bind("own", ownDatabase()))
         .forEach(table -> summaries.add(derived(table)));
     return summaries;
-  }
-
-  /**
-   * Returns a warning for each typed table that has rows whose payload could not be read, or whose
-   * rows could not be counted.
-   */
-  public List<String> unreadablePayloads() {
-    List<String> lines = new ArrayList<>();
-    for (TypedTable table : TypedTables.list(clickhouse)) {
-      ResultRow counts = count(sql(UNREADABLE, table));
-      String warning =
-          counts.exists() ? unreadable(counts) : "the unreadable payloads could not be counted";
-      if (!warning.isEmpty()) {
-        lines.add(ownDatabase() + "." + table.name() + ": " + warning);
-      }
-    }
-    return lines;
   }
 
   /**

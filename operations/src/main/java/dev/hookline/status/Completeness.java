@@ -267,6 +267,10 @@ public record Completeness(Level level, String title, String reason, @Nullable S
               + " If ClickHouse or Kafka was restored or replaced, run 'hookline recover'."
               + " Otherwise run 'hookline audit', which accepts the gap if it passes.");
     }
+    Optional<Observation.UnfitValues> unfit = status.last(Observation.UnfitValues.class);
+    if (unfit.isPresent()) {
+      return warning("Values do not fit a table", unfit.get().text());
+    }
     Instant time = status.last(CompleteUntil.class).map(CompleteUntil::time).orElse(Instant.EPOCH);
     String until = time.truncatedTo(ChronoUnit.SECONDS).toString();
     String reason =

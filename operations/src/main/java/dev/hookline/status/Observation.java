@@ -55,6 +55,12 @@ public sealed interface Observation {
     }
   }
 
+  /**
+   * Reports values that a typed table lacks. This can last, so it decides the overall {@link
+   * Completeness} only if nothing else is wrong.
+   */
+  record UnfitValues(String text) implements Listed {}
+
   /** A problem that does not change the overall {@link Completeness}. */
   record Warning(String text) implements Listed {}
 

@@ -12,6 +12,7 @@ import dev.hookline.status.Completeness;
 import dev.hookline.status.Figure;
 import dev.hookline.status.Status;
 import dev.hookline.status.StatusReader;
+import dev.hookline.tables.MissingValues;
 import dev.hookline.tables.TableProgress;
 import dev.hookline.tables.TableUpdater;
 import dev.hookline.tables.UserTableMigrator;
@@ -147,7 +148,12 @@ class ContinuousAuditIT extends AuditedLog {
       // This worker goes on reporting the table as complete, and repairs nothing.
       progress.add(
           new TableProgress(
-              updater.progress().get(0).id(), Watermark.at(Long.MAX_VALUE - 1), 0, 0, ""));
+              updater.progress().get(0).id(),
+              Watermark.at(Long.MAX_VALUE - 1),
+              0,
+              0,
+              "",
+              MissingValues.NONE));
       assertThat(audit.poll().orElseThrow().coverage().completeUntil().orElseThrow())
           .isAfter(Instant.EPOCH);
 

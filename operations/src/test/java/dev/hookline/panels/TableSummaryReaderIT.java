@@ -71,7 +71,6 @@ class TableSummaryReaderIT {
     assertThat(summaries.read("stranger", Set.of(), PeopleVisibility.HIDDEN))
         .extracting(TableSummary::name)
         .doesNotContain("migrated_own.paid");
-    assertThat(summaries.unreadablePayloads().get(1)).startsWith("migrated_own.paid: 2 payloads");
   }
 
   @Test
@@ -104,7 +103,6 @@ class TableSummaryReaderIT {
   void theCountsOfABrokenTableAreUnknown() {
     assertThat(summaries.read("acme", Set.of(), PeopleVisibility.HIDDEN).get(0).warning())
         .contains("could not count");
-    assertThat(summaries.unreadablePayloads().get(0)).contains("broken", "could not be counted");
   }
 
   private static void run(String statement) {

@@ -10,6 +10,7 @@ import dev.hookline.status.Observation.ComponentHealth;
 import dev.hookline.status.Observation.JobState;
 import dev.hookline.status.Observation.Measurement;
 import dev.hookline.status.Observation.Progress;
+import dev.hookline.tables.MissingValues;
 import dev.hookline.tables.TableState;
 import dev.hookline.tables.Watermark;
 import dev.hookline.testsupport.junit.StubServer;
@@ -280,11 +281,40 @@ class CompletenessTest {
   void greenCoversTheUsersTables(long until, String failure, Completeness.Level level) {
     Watermark watermark = new Watermark(100_000, Map.of("acme", until));
     TableProbe.evaluate(
-            List.of(new TableState("own.orders", "orders", true, watermark, 100_000, failure)))
+            List.of(
+                new TableState(
+                    "own.orders", "orders", true, watermark, 100_000, failure, MissingValues.NONE)),
+            List.of())
         .forEach(this::add);
 
     assertThat(Completeness.of(status).level()).isEqualTo(level);
     assertThat(Completeness.of(status).reason()).contains("own.orders");
+  }
+
+  @Test
+  void unfitValuesAreNotGreenAndHideNoOtherVerdict() {
+    MissingValues missing = new MissingValues(List.of("cents"), true);
+    TableProbe.evaluate(
+            List.of(new TableState("own.orders", "orders", false, Watermark.at(1), 1, "", missing)),
+            List.of())
+        .forEach(this::add);
+
+    assertThat(Completeness.of(status).level()).isEqualTo(Completeness.Level.WARNING);
+    assertThat(Completeness.of(status).reason()).contains("own.orders.cents");
+    assertThat(status.problems())
+        .anyMatch(line -> line.contains("own.orders.cents"))
+        .anyMatch(line -> line.startsWith("own.orders: some payloads could not be read"));
+
+    add(new Measurement(Figure.AUDIT_GAP, 1));
+    assertThat(Completeness.of(status).title()).isEqualTo("Some events were never audited");
+  }
+
+  @Test
+  void aRefusedFileFailsTheStatus() {
+    TableProbe.evaluate(List.of(), List.of("orders.yaml was not applied.")).forEach(this::add);
+
+    assertThat(status.isHealthy()).isFalse();
+    assertThat(Completeness.of(status).reason()).contains("orders.yaml");
   }
 
   @Test

@@ -1,5 +1,7 @@
 package dev.hookline.tables;
 
+import java.util.Objects;
+
 /**
  * What {@link TableUpdater} knows about one table. The worker serves it as JSON.
  *
@@ -13,10 +15,20 @@ package dev.hookline.tables;
  *     no payload
  */
 public record TableProgress(
-    String id, Watermark watermark, long refreshedAt, long generation, String failure) {
+    String id,
+    Watermark watermark,
+    long refreshedAt,
+    long generation,
+    String failure,
+    MissingValues missing) {
+
+  /** Sets the default of {@code missing}, which a worker of 0.6.0 does not report. */
+  public TableProgress {
+    missing = Objects.requireNonNullElse(missing, MissingValues.NONE);
+  }
 
   /** Returns the progress of a table about which nothing is known yet. */
   public static TableProgress unknown(String id) {
-    return new TableProgress(id, Watermark.UNKNOWN, 0, 0, "");
+    return new TableProgress(id, Watermark.UNKNOWN, 0, 0, "", MissingValues.NONE);
   }
 }

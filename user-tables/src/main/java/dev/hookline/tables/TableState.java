@@ -13,7 +13,13 @@ import java.time.Duration;
  * @param failure see {@link TableProgress}
  */
 public record TableState(
-    String name, String word, boolean hasSchedule, Watermark watermark, long due, String failure) {
+    String name,
+    String word,
+    boolean hasSchedule,
+    Watermark watermark,
+    long due,
+    String failure,
+    MissingValues missing) {
 
   /** A table usually follows its source within a few seconds. */
   public static final Duration MAX_LAG = Duration.ofSeconds(30);

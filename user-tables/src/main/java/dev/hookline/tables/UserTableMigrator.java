@@ -2,6 +2,7 @@ package dev.hookline.tables;
 
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.ClickHouseException;
 import dev.hookline.config.SettingException;
 import dev.hookline.config.Settings;
 import dev.hookline.tables.aggregate.AggregateMigrator;
@@ -15,20 +16,30 @@ import dev.hookline.tables.typed.TypedTables;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * Makes the users' tables match the files of a folder. The typed tables come first, then their
  * aggregates, and then the derived tables, which may read both. An invalid file keeps its old
- * table, and stops no other file.
+ * table, stops no other file, and is recorded in {@link RefusedFiles}.
  */
 public final class UserTableMigrator {
 
+  /**
+   * The codes of UNKNOWN_FUNCTION, UNKNOWN_IDENTIFIER, UNKNOWN_TABLE and SYNTAX_ERROR, whose
+   * messages quote only the file. Any other message of ClickHouse may quote a payload.
+   */
+  private static final Set<Integer> ERRORS_OF_THE_TEXT = Set.of(46, 47, 60, 62);
+
   private final ClickHouseClient client;
   private final Consumer<String> report;
+  private final Map<String, String> refused = new HashMap<>();
   private boolean hasFailed;
 
   /**
@@ -49,6 +60,7 @@ public final class UserTableMigrator {
    */
   public boolean apply(Path directory, String cluster) {
     hasFailed = false;
+    refused.clear();
     Path path = directory.toAbsolutePath().normalize();
     TypedTableMigrator typed = new TypedTableMigrator(client, cluster, report);
     DerivedTableMigrator derived = new DerivedTableMigrator(client, report);
@@ -61,13 +73,23 @@ public final class UserTableMigrator {
         Map<String, Path> files = yamlFiles(folder);
         aggregates.dropRollupsExcept(files.keySet(), folder);
         Map<String, Path> rollups = applyTypedTables(folder, files, typed);
-        applyAggregates(typed.shownTables(), rollups, aggregates);
+        applyAggregates(
+            typed.shownTables(), rollups, name -> files.getOrDefault(name, path), aggregates);
         applyDerivedTables(folder, derived);
       } else {
-        applyAggregates(typed.shownTables(), Map.of(), aggregates);
+        applyAggregates(typed.shownTables(), Map.of(), name -> path, aggregates);
       }
     } catch (IOException | HooklineException e) {
-      reportError(path + ": " + reason(e));
+      refuse(path, path.toString(), e);
+    }
+    try {
+      // The demo has a folder of its own, so the refusals of other folders stay unless they moved.
+      RefusedFiles.update(
+          client,
+          file -> file.startsWith(path) || Files.exists(path.resolve(file.getFileName())),
+          refused);
+    } catch (HooklineException e) {
+      reportError("the outcome could not be recorded for 'hookline status': " + reason(e));
     }
     return !hasFailed;
   }
@@ -76,7 +98,7 @@ public final class UserTableMigrator {
     Map<String, Path> files = new LinkedHashMap<>();
     for (Path file : folder.files("ya?ml")) {
       attempt(
-          file.toString(),
+          file,
           () -> {
             if (files.putIfAbsent(TableFolder.tableName(file), file) != null) {
               throw HooklineException.error("another file has the same name; rename it");
@@ -97,7 +119,7 @@ public final class UserTableMigrator {
           } else if (!Files.isRegularFile(file) || file.toFile().length() > 0) {
             // A redirection such as "table draft > NAME.yaml" leaves an empty file if it fails.
             attempt(
-                file.toString(),
+                file,
                 () ->
                     migrator.apply(
                         name, Settings.load(file, TypedTableFile.class, Map.of()), file));
@@ -110,15 +132,22 @@ public final class UserTableMigrator {
   }
 
   private void applyAggregates(
-      List<TypedTable> tables, Map<String, Path> rollups, AggregateMigrator migrator) {
+      List<TypedTable> tables,
+      Map<String, Path> rollups,
+      Function<String, Path> fileOfTable,
+      AggregateMigrator migrator) {
     tables.stream()
         .filter(TypedTable::hasKey)
         .forEach(
-            table -> attempt(table.name() + TypedTable.CURRENT, () -> migrator.applyState(table)));
+            table ->
+                attempt(
+                    fileOfTable.apply(table.name()),
+                    table.name() + TypedTable.CURRENT,
+                    () -> migrator.applyState(table)));
     rollups.forEach(
         (name, file) ->
             attempt(
-                file.toString(),
+                file,
                 () ->
                     migrator.applyRollup(
                         name, Settings.load(file, RollupFile.class, Map.of()), file, tables)));
@@ -129,16 +158,41 @@ public final class UserTableMigrator {
     }
   }
 
-  private void attempt(String subject, Runnable step) {
+  private void attempt(Path file, Runnable step) {
+    attempt(file, file.toString(), step);
+  }
+
+  private void attempt(Path file, String subject, Runnable step) {
     try {
       step.run();
-    } catch (SettingException e) {
-      // Within braces, YAML ends a value at its first comma or bracket.
-      boolean mayBeSplit = e.isMalformed();
-      reportError(e.getMessage() + (mayBeSplit ? " (quote a value that has , or [)" : ""));
-    } catch (HooklineException e) {
-      reportError(subject + ": " + reason(e));
+    } catch (SettingException | HooklineException e) {
+      refuse(file, subject, e);
     }
+  }
+
+  private void refuse(Path file, String subject, Exception e) {
+    String error = subject + ": " + reason(e);
+    if (e instanceof SettingException setting) {
+      // Within braces, YAML ends a value at its first comma or bracket.
+      error = e.getMessage() + (setting.isMalformed() ? " (quote a value that has , or [)" : "");
+    }
+    reportError(error);
+    String message;
+    if (ClickHouseException.isTransient(e)) {
+      message =
+          subject
+              + " was not applied, because ClickHouse was unavailable. Run 'hookline migrate' again.";
+    } else if (e instanceof ClickHouseException failure
+        && !ERRORS_OF_THE_TEXT.contains(failure.code())) {
+      message =
+          "%s was not applied, because of ClickHouse's error %d. Run 'hookline migrate', which tries again and prints the error."
+              .formatted(subject, failure.code());
+    } else {
+      message =
+          "Not applied: %.600s. Correct or remove the file, and run 'hookline migrate'."
+              .formatted(error);
+    }
+    refused.putIfAbsent(file.toString(), message);
   }
 
   private void applyDerivedTables(TableFolder folder, DerivedTableMigrator migrator) {
@@ -146,7 +200,7 @@ public final class UserTableMigrator {
       try {
         migrator.apply(TableFolder.tableName(file), file);
       } catch (IOException | HooklineException e) {
-        reportError(file + ": " + reason(e));
+        refuse(file, file.toString(), e);
       }
     }
     for (DerivedTable table : migrator.emptyBroken()) {

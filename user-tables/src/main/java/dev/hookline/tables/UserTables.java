@@ -63,13 +63,25 @@ public final class UserTables {
           outdated.remove(table.name()) ? Watermark.UNKNOWN : progress.watermark();
       states.add(
           new TableState(
-              view(table), table.storedName(), false, watermark, now, progress.failure()));
+              view(table),
+              table.storedName(),
+              false,
+              watermark,
+              now,
+              progress.failure(),
+              progress.missing()));
     }
     for (String name : outdated) {
       String view = client.database() + "_own." + name;
       states.add(
           new TableState(
-              view, view, false, Watermark.UNKNOWN, now, NO_STORED_TABLE.formatted(view)));
+              view,
+              view,
+              false,
+              Watermark.UNKNOWN,
+              now,
+              NO_STORED_TABLE.formatted(view),
+              MissingValues.NONE));
     }
     states.addAll(aggregateStates(reported, typed, now));
     for (DerivedTable table : DerivedTable.list(client)) {
@@ -81,7 +93,8 @@ public final class UserTables {
               true,
               progress.watermark(),
               progress.refreshedAt(),
-              table.failure()));
+              table.failure(),
+              MissingValues.NONE));
     }
     return states;
   }
@@ -102,7 +115,8 @@ public final class UserTables {
               false,
               progress.watermark(),
               now,
-              progress.failure()));
+              progress.failure(),
+              MissingValues.NONE));
     }
     for (AggregateView view : views) {
       String name = client.database() + "_own." + view.name();
@@ -114,7 +128,8 @@ public final class UserTables {
               Watermark.UNKNOWN,
               now,
               name
-                  + " is not stored. Run 'hookline migrate', and correct its file if that reports an error."));
+                  + " is not stored. Run 'hookline migrate', and correct its file if that reports an error.",
+              MissingValues.NONE));
     }
     return states;
   }
@@ -209,7 +224,7 @@ public final class UserTables {
     try {
       return check.get();
     } catch (ClickHouseException e) {
-      if (!e.isRejected()) {
+      if (ClickHouseException.isTransient(e)) {
         throw e;
       }
       // The analyst reads the audit's report, and the error's message can quote a payload.

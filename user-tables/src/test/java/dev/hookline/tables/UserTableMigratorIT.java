@@ -179,6 +179,35 @@ class UserTableMigratorIT {
         .contains("(CANNOT_PARSE_TEXT)")
         .doesNotContain("alice");
     assertThat(apply()).singleElement().asString().contains("paid.sql", "alice");
+    assertThat(refused()).singleElement().asString().contains("paid.sql").doesNotContain("alice");
+  }
+
+  @Test
+  void aRefusedFileIsRecordedUntilItIsCorrectedOrRemoved(@TempDir Path other) throws IOException {
+    write("paid", HEADER + "SELECT nothing FROM v_events");
+    Files.writeString(folder.resolve("sales.yaml"), "source: [");
+    Files.writeString(
+        folder.resolve("sums.yaml"), "{from: sales, window: 1d, columns: {n: count()}}");
+    apply();
+    apply(other);
+    assertThat(refused())
+        .satisfiesExactly(
+            message -> assertThat(message).contains("paid.sql", "nothing"),
+            message -> assertThat(message).contains("sales.yaml"),
+            message -> assertThat(message).contains("sums.yaml: from: must be one of"));
+
+    write("paid", HEADER + AMOUNTS);
+    Files.delete(folder.resolve("sales.yaml"));
+    apply();
+    assertThat(refused()).singleElement().asString().contains("sums.yaml");
+
+    Files.move(folder.resolve("sums.yaml"), other.resolve("sums.yaml"));
+    apply(other);
+    assertThat(refused()).singleElement().asString().contains(other.toString());
+
+    Files.delete(other.resolve("sums.yaml"));
+    apply(other);
+    assertThat(refused()).isEmpty();
   }
 
   @Test
@@ -325,6 +354,10 @@ class UserTableMigratorIT {
     new DerivedTableRefresher(database.as(Password.WRITER), lines::add)
         .refreshOrEmpty(Duration.ofMinutes(2));
     return lines;
+  }
+
+  private static List<String> refused() {
+    return RefusedFiles.read(database.as(Password.AUDITOR));
   }
 
   private static List<String> warnings() {

@@ -1,11 +1,13 @@
 package dev.hookline.tables;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.tables.typed.OrdersTable;
+import dev.hookline.tables.typed.TypedTables;
 import dev.hookline.testsupport.junit.ServersExtension;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -129,6 +131,129 @@ class UserTablesIT {
     assertThat(tables.states(updater.progress()))
         .singleElement()
         .matches(table -> !table.isUpToDate());
+  }
+
+  @Test
+  void eachKindOfUnfitValueIsReportedAndAnAbsentValueIsNot() throws IOException {
+    shop.apply(
+        """
+        source: custom-shop
+        key: [id]
+        partial: true
+        columns:
+          id: {path: id, type: UInt64}
+          fraction: {path: fraction, type: Int64}
+          object: {path: object, type: Float64}
+          narrow: {path: narrow, type: Int8}
+          decimal: {path: decimal, type: "Decimal(4, 2)"}
+          flag: {path: flag, type: Bool}
+          day: {path: day, type: Date}
+          time: {path: time, type: DateTime}
+          either: {path: [absent, object], type: Int64}
+          elements: {path: [absent.*, elements.*], type: Int64}
+          no_array: {path: object.*, type: String}
+          cents: {path: cents, type: Int64}
+          fallback: {path: [id, narrow], type: Int64}
+          blank: {path: blank, type: Int64}
+          null_value: {path: nothing, type: Int64}
+          text: {path: object, type: String}
+          holes: {path: l.*, type: Int64}
+          null_array: {path: [nothing.*, blank.*], type: Int64}
+        """);
+    assertThat(poll("orders").missing()).isEqualTo(MissingValues.NONE);
+
+    shop.store(
+        "e3",
+        """
+        {"id": "abc", "fraction": 19.5, "object": {"a": 1}, "narrow": 128, "decimal": 100, "flag": "yes",
+         "day": "2026-02-30", "time": "9999-12-31T00:00:00Z", "elements": [1, "x"], "blank": "", "nothing": null}""");
+
+    assertThat(poll("orders").missing().unfitColumns())
+        .containsExactly(
+            "id",
+            "fraction",
+            "object",
+            "narrow",
+            "decimal",
+            "flag",
+            "day",
+            "time",
+            "either",
+            "elements",
+            "no_array");
+  }
+
+  @Test
+  void missingValuesAreReportedUntilTheFileIsCorrectedOrTheRowsAreGone() throws IOException {
+    shop.run("SYSTEM STOP MERGES typed_orders");
+    shop.store("e3", "{\"cents\": 19.5}");
+    assertThat(poll("orders").missing()).isEqualTo(new MissingValues(List.of("cents"), false));
+    shop.store("e4", "");
+    assertThat(poll("orders").missing()).isEqualTo(new MissingValues(List.of("cents"), true));
+
+    shop.store("e4", "{}");
+    shop.apply(OrdersTable.FILE.replace("Int64", "Float64"));
+    assertThat(poll("orders").missing()).isEqualTo(MissingValues.NONE);
+
+    shop.store("e5", "{\"cents\": \"many\"}");
+    assertThat(poll("orders").missing().unfitColumns()).containsExactly("cents");
+    shop.run("SYSTEM START MERGES typed_orders");
+    shop.run("DELETE FROM normalized_events WHERE event_id = 'e5'");
+    shop.run("DELETE FROM typed_orders WHERE event_id = 'e5'");
+    assertThat(poll("orders").missing()).isEqualTo(MissingValues.NONE);
+  }
+
+  @Test
+  void theUnfitValuesOf060AreFoundAndCanBeAccepted() {
+    shop.store("e3", "{\"cents\": 19.5}");
+    shop.run("ALTER TABLE typed_orders DROP COLUMN unfit");
+    shop.fill();
+    shop.apply();
+    shop.catchUp(updater);
+    assertThat(poll("orders").missing().unfitColumns()).containsExactly("cents");
+    assertThat(shop.read("cents")).containsExactly("7", "5", "NULL");
+
+    shop.run(
+        "ALTER TABLE typed_orders UPDATE unfit = '' WHERE unfit != '' SETTINGS mutations_sync = 2");
+    assertThat(poll("orders").missing()).isEqualTo(MissingValues.NONE);
+    updater = shop.newUpdater();
+    shop.catchUp(updater);
+    assertThat(poll("orders").missing()).isEqualTo(MissingValues.NONE);
+  }
+
+  @Test
+  void aRestoreKeepsTheMarksOfARenamedColumn() throws IOException {
+    shop.store("e3", "{\"cents\": 19.5}");
+    shop.fill();
+    Files.writeString(folder.resolve("live.yaml"), OrdersTable.FILE.replace("cents: ", "amount: "));
+    shop.apply();
+
+    String unfit =
+        TypedTables.restoredValues(shop.writer(), "typed_orders", "typed_live").get("unfit");
+    assertThat(shop.run("SELECT " + unfit + " FROM typed_orders ORDER BY event_id"))
+        .containsExactly("", "", "int64_amount");
+  }
+
+  @Test
+  void anInterruptedRefreshIsNoFailureAndIsRepeated() throws IOException {
+    shop.fill();
+    Files.writeString(
+        folder.resolve("total.sql"),
+        """
+        -- every: 999d
+        SELECT ifNull(sum(cents), 0) + throwIf(count() > 2, 'stopping', toInt32(394)) AS cents FROM migrated_own.orders
+        SETTINGS allow_custom_error_code_in_throwif = 1""");
+    shop.apply();
+    shop.store("e3", "{}");
+    shop.fill();
+    shop.run("SYSTEM REFRESH VIEW migrated_own.total");
+    assertThatThrownBy(() -> shop.run("SYSTEM WAIT VIEW migrated_own.total"))
+        .hasMessageContaining("stopping");
+    assertThat(poll("total")).matches(table -> table.failure().isEmpty() && !table.isUpToDate());
+
+    shop.run("DELETE FROM normalized_events WHERE event_id = 'e3'");
+    shop.run("DELETE FROM typed_orders WHERE event_id = 'e3'");
+    assertTotalOnceUpToDate();
   }
 
   @Test

@@ -13,7 +13,6 @@ import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.panels.SourceSummary;
 import dev.hookline.panels.SourceSummaryReader;
-import dev.hookline.panels.TableSummaryReader;
 import dev.hookline.status.Component;
 import dev.hookline.status.Observation.Warning;
 import dev.hookline.status.Status;
@@ -82,14 +81,13 @@ public final class StatusCommand extends JsonCommand {
   }
 
   /**
-   * Adds warnings about stored events whose payload, id or time could not be read. These checks are
-   * not part of {@link Status}, because the web page polls the status every second.
+   * Adds warnings about stored events whose id or time could not be read. These checks are not part
+   * of {@link Status}, because the web page polls the status every second.
    */
   private static void warnOfUnreadableData(
       Status status, Installation installation, List<String> warnings) {
     if (status.isUp(Component.CLICKHOUSE)) {
       try {
-        new TableSummaryReader(installation.auditor()).unreadablePayloads().forEach(warnings::add);
         for (SourceSummary source :
             new SourceSummaryReader(installation.auditor()).read("", status.gatewaySettings())) {
           for (String warning : List.of(source.idWarning(), source.timeWarning())) {
@@ -99,7 +97,7 @@ public final class StatusCommand extends JsonCommand {
           }
         }
       } catch (HooklineException e) {
-        warnings.add("the typed tables or the sources are unknown: " + e.getMessage());
+        warnings.add("the sources are unknown: " + e.getMessage());
       }
     }
   }

@@ -32,6 +32,15 @@ public final class ClickHouseException extends HooklineException {
   /** The codes of UNKNOWN_USER, WRONG_PASSWORD, REQUIRED_PASSWORD and AUTHENTICATION_FAILED. */
   private static final Set<Integer> AUTHENTICATION_FAILED = Set.of(192, 193, 194, 516);
 
+  /**
+   * The codes of a server that is overloaded, stopping or cut off from its replicas:
+   * TOO_MANY_SIMULTANEOUS_QUERIES, SOCKET_TIMEOUT, NETWORK_ERROR, NO_ZOOKEEPER, ABORTED,
+   * TABLE_IS_READ_ONLY, TOO_FEW_LIVE_REPLICAS, UNKNOWN_STATUS_OF_INSERT, QUERY_WAS_CANCELLED,
+   * CANNOT_SCHEDULE_TASK, DEADLOCK_AVOIDED, SERVER_OVERLOADED and KEEPER_EXCEPTION.
+   */
+  private static final Set<Integer> TRANSIENT =
+      Set.of(202, 209, 210, 225, 236, 242, 285, 319, 394, 439, 473, 745, 999);
+
   private static final Pattern CODE = Pattern.compile("\\bCode: (\\d{1,9})\\b");
 
   private static final Set<Integer> PROXY_STATUSES = Set.of(413, 414, 502, 503, 504);
@@ -69,6 +78,21 @@ public final class ClickHouseException extends HooklineException {
   /** Creates the exception for any failure other than a rejected statement, such as an outage. */
   static ClickHouseException unavailable(String message, @Nullable Throwable cause) {
     return new ClickHouseException(message, false, 0, cause);
+  }
+
+  /**
+   * Returns whether an error or one of its causes is due to the state of the server, so that the
+   * same statement may succeed later.
+   */
+  public static boolean isTransient(@Nullable Throwable error) {
+    return error instanceof ClickHouseException e
+        ? !e.rejected || isTransient(e.code)
+        : error != null && isTransient(error.getCause());
+  }
+
+  /** Like {@link #isTransient(Throwable)}, for an error code. */
+  public static boolean isTransient(int code) {
+    return TRANSIENT.contains(code);
   }
 
   /** Returns true if the server authenticated the user and then rejected the statement. */

@@ -55,7 +55,8 @@ public final class ErasureService implements AutoCloseable {
       List<String> tables) {}
 
   private static final String OUTBOX = "outbox";
-  private static final Set<String> TABLES_WITHOUT_NAMES = Set.of("erasures", "erasure_sweeps");
+  private static final Set<String> TABLES_WITHOUT_NAMES =
+      Set.of("erasures", "erasure_sweeps", "refused_files");
 
   /**
    * The order in which tables are swept. The events come first, because a rebuild could otherwise

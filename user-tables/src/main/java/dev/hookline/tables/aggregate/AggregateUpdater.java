@@ -1,8 +1,10 @@
 package dev.hookline.tables.aggregate;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.ClickHouseException;
 import dev.hookline.clients.clickhouse.Replicas;
 import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.tables.MissingValues;
 import dev.hookline.tables.TableProgress;
 import dev.hookline.tables.Watermark;
 import dev.hookline.tables.aggregate.AggregateBuild.Result;
@@ -105,9 +107,11 @@ public final class AggregateUpdater {
       publish(build == null && !needsBuild ? watermark : Watermark.UNKNOWN);
     } catch (RuntimeException e) {
       error = "cannot update %s: %.300s".formatted(view, e.getMessage());
-      failure =
-          view
-              + " cannot be updated. Remove the cause that 'hookline status' shows, or correct its file and run 'hookline migrate'.";
+      if (!ClickHouseException.isTransient(e)) {
+        failure =
+            view
+                + " cannot be updated. Remove the cause that 'hookline status' shows, or correct its file and run 'hookline migrate'.";
+      }
       publish(Watermark.UNKNOWN);
       pause(build == null ? start : buildStartNanos, RETRY_DELAY);
       needsBuild |= build != null;
@@ -166,6 +170,8 @@ public final class AggregateUpdater {
   }
 
   private void publish(Watermark watermark) {
-    progress = new TableProgress(progress.id(), watermark, 0, buildStartNanos, failure);
+    progress =
+        new TableProgress(
+            progress.id(), watermark, 0, buildStartNanos, failure, MissingValues.NONE);
   }
 }

@@ -17,6 +17,7 @@ import java.util.List;
  * @param refreshMillis how long that refresh took
  * @param error the name of the last refresh's error, or an empty string. It omits the message,
  *     which can quote a payload
+ * @param errorCode the code of that error, or 0
  */
 public record DerivedTable(
     String name,
@@ -29,7 +30,8 @@ public record DerivedTable(
     String state,
     long refreshedAt,
     long refreshMillis,
-    String error) {
+    String error,
+    int errorCode) {
 
   /**
    * A user's copy of a table has the same comment, but another name. An erasure cancels a refresh
@@ -39,14 +41,15 @@ public record DerivedTable(
       """
       SELECT name, database || '.' || name AS view, toString(tables.uuid) AS uuid, comment,
           extract(comment, '^Managed by hookline migrate: (.+), checksum') AS file, as_select AS query,
-          ifNull(toInt64(total_rows), -1) AS rows, state, refreshed_at, refresh_millis, error
+          ifNull(toInt64(total_rows), -1) AS rows, state, refreshed_at, refresh_millis, error, error_code
       FROM (SELECT database, name, uuid, comment, as_select, total_rows FROM system.tables
           WHERE database = {own:String} AND engine = 'MaterializedView') AS tables
       LEFT JOIN (
           SELECT view AS name, status AS state, ifNull(toInt64(last_success_time), 0) * 1000 AS refreshed_at,
               ifNull(last_success_duration_ms, 0) AS refresh_millis,
               if(exception = '' OR (exception = 'cancelled' AND status = 'Running'), '',
-                  extract('(CANCELLED)' || exception, '(?s).*[(]([A-Z_]{4,})[)]')) AS error
+                  extract('(CANCELLED)' || exception, '(?s).*[(]([A-Z_]{4,})[)]')) AS error,
+              toInt32OrZero(extract(exception, 'Code: ([0-9]+)')) AS error_code
           FROM system.view_refreshes WHERE database = {own:String}) AS refreshes USING (name)
       WHERE endsWith(file, '/' || replaceRegexpOne(name, '^_new_', '') || '.sql') ORDER BY name""";
 
@@ -69,7 +72,7 @@ public record DerivedTable(
 
   /** Says why the table does not refresh, and what to do; an empty string if it does. */
   public String failure() {
-    if (!error.isEmpty()) {
+    if (!error.isEmpty() && !wasInterrupted()) {
       return "The refresh of %s failed (%s). Run 'hookline migrate', which tries again and prints the error."
           .formatted(view, error);
     }
@@ -77,6 +80,11 @@ public record DerivedTable(
         ? "The refreshes of %s are stopped, so it is empty or outdated. Run 'hookline migrate', and correct the file if it reports an error."
             .formatted(view)
         : "";
+  }
+
+  /** Returns whether the last refresh failed only because of the state of the server. */
+  boolean wasInterrupted() {
+    return ClickHouseException.isTransient(errorCode);
   }
 
   boolean isStaging() {

@@ -191,7 +191,9 @@ public final class DerivedTableMigrator {
       execute("SYSTEM WAIT VIEW " + view);
       return true;
     } catch (ClickHouseException e) {
-      require(!e.isRejected(), e.getMessage());
+      if (e.isRejected()) {
+        throw e;
+      }
       return false;
     }
   }

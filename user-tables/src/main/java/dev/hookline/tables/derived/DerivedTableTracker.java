@@ -2,6 +2,7 @@ package dev.hookline.tables.derived;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.tables.MissingValues;
 import dev.hookline.tables.TableProgress;
 import dev.hookline.tables.TableState;
 import dev.hookline.tables.Watermark;
@@ -18,7 +19,8 @@ import java.util.stream.Stream;
  * aggregates that it reads were when its last refresh began.
  *
  * <p>ClickHouse refreshes on a schedule, which may be days. So the tracker starts a refresh itself
- * if the last one may have read incomplete tables, or if the table was emptied. Not thread-safe.
+ * if the last one may have read incomplete tables, if it was interrupted, or if the table was
+ * emptied. Not thread-safe.
  */
 public final class DerivedTableTracker {
 
@@ -75,7 +77,9 @@ public final class DerivedTableTracker {
     follow(table, inputs);
     // After its clock was set back, ClickHouse would wait until it has reached that time again.
     boolean isValid =
-        table.refreshedAt() <= now && beforeLastRefresh.generations().equals(inputs.generations());
+        table.refreshedAt() <= now
+            && !table.wasInterrupted()
+            && beforeLastRefresh.generations().equals(inputs.generations());
     Watermark watermark =
         isValid
             ? beforeLastRefresh.watermark().min(Watermark.at(table.refreshedAt()))
@@ -83,10 +87,11 @@ public final class DerivedTableTracker {
     if (!TableState.isRecent(watermark.oldest(), table.refreshedAt())
         && TableState.isRecent(inputs.watermark().oldest(), now)
         && table.isIdle()
-        && table.error().isEmpty()) {
+        && table.failure().isEmpty()) {
       writer.execute(Sql.of("SYSTEM REFRESH VIEW " + table.view()));
     }
-    return new TableProgress(table.uuid(), watermark, table.refreshedAt(), 0, "");
+    return new TableProgress(
+        table.uuid(), watermark, table.refreshedAt(), 0, "", MissingValues.NONE);
   }
 
   private void follow(DerivedTable table, Inputs inputs) {

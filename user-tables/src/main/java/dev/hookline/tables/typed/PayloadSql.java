@@ -116,6 +116,20 @@ final class PayloadSql {
         "json", steps(path).stream().takeWhile(WILDCARD.asMatchPredicate().negate()).toList());
   }
 
+  /**
+   * Returns an SQL condition for a payload with something other than an array before a column's
+   * {@code *}. Some senders write an empty list as {@code ""} or <code>{}</code>.
+   */
+  static String hasNoArray(TypedColumn column) {
+    return column.paths().stream()
+        .filter(PayloadSql::isArray)
+        .map(
+            path ->
+                "match(JSONExtractRaw(%s), '^([-0-9tf]|\"[^\"]|[{][^}])')"
+                    .formatted(argumentsBeforeWildcard(path)))
+        .collect(Collectors.joining(" OR "));
+  }
+
   /** Returns an SQL condition for a payload that is JSON, and has no array that is too long. */
   static String isReadable(List<TypedColumn> columns) {
     return columns.stream()

@@ -68,6 +68,11 @@ public record TypedColumn(
     return hasTypeOf(other) && paths.equals(other.paths) && timeZone.equals(other.timeZone);
   }
 
+  /** Returns a column that reads the same paths without a conversion. */
+  TypedColumn asText() {
+    return new TypedColumn(name, paths, "String", array, timeZone, keep, removed, storedName);
+  }
+
   TypedColumn asRemoved() {
     return new TypedColumn(
         name, paths, type, array, timeZone, keep, /* removed= */ true, storedName);

@@ -1,12 +1,15 @@
 package dev.hookline.tables.typed;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.Literals;
 import dev.hookline.clients.clickhouse.Sql;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.StringJoiner;
 
 /**
@@ -16,6 +19,10 @@ import java.util.StringJoiner;
  * <p>A row's version has the table's revision in its upper half, and the event's version in its
  * lower half. A row that is made without a payload has the revision 0. So it never replaces values,
  * and it is made again if a restore brings the payload back.
+ *
+ * <p>A row's {@code unfit} column lists the stored columns whose type did not fit the payload's
+ * value, separated by spaces. It is NULL in the rows of 0.6.0, which are made again for that
+ * reason.
  */
 final class TypedRowWriter {
   /** Bounds the time of a comparison, and the memory for its ids. */
@@ -62,8 +69,9 @@ final class TypedRowWriter {
   private static final String INSERT =
       """
       INSERT INTO ${table} (${row_key}, event_time, received_at, version, readable, ${columns})
-      WITH ${texts}
-      SELECT ${event_key}, event_time, received_at, ${version}, ${readable}, ${values} FROM ${batch}""";
+      SELECT * EXCEPT ('^sent_') ${unfit} FROM (
+          WITH ${texts}
+          SELECT ${event_key}, event_time, received_at, ${version}, ${readable}, ${values} FROM ${batch})""";
 
   private static final String LOST_VALUES =
       "WITH ${texts} SELECT sum(greatest(0, toInt64(${before}) - toInt64(${after}))) FROM ${batch}";
@@ -116,7 +124,7 @@ final class TypedRowWriter {
   private static final String IS_MISSING =
       """
       ${page} AND sipHash128(${event_key}, ${version}) NOT IN (
-          SELECT sipHash128(${row_key}, arrayJoin([version, toUInt128(toUInt64(version))]))
+          SELECT sipHash128(${row_key}, arrayJoin([if(${is_checked}, version, 0), toUInt128(toUInt64(version))]))
           FROM ${table} WHERE ${page})
       WHERE ${filter}""";
 
@@ -155,12 +163,16 @@ final class TypedRowWriter {
   /** A table from a backup of 0.5.0 lacks this column until the next migration. */
   private final boolean hasBatchPosition;
 
+  /** Likewise for a backup of 0.6.0. */
+  private final boolean hasUnfit;
+
   TypedRowWriter(ClickHouseClient writer, TypedTable table) {
     this.writer = writer.withSettings(SETTINGS).withServerTimeout();
     this.table = table;
     // The user may drop a column that the file no longer has.
     List<String> stored = TypedTables.storedColumns(writer, table);
     this.hasBatchPosition = stored.contains("batch_position");
+    this.hasUnfit = stored.contains("unfit");
     this.columns =
         table.columns().stream()
             .filter(column -> !column.removed() || stored.contains(column.storedName()))
@@ -182,7 +194,11 @@ final class TypedRowWriter {
    * @param filter SQL that selects among these events; it may read their payloads
    */
   List<Batch> missingBatches(Page page, Sql filter) {
-    return batches(Sql.of(IS_MISSING).with("page", inPage(page)).with("filter", filter));
+    return batches(
+        Sql.of(IS_MISSING)
+            .with("page", inPage(page))
+            .with("is_checked", hasUnfit ? "isNotNull(unfit)" : "true")
+            .with("filter", filter));
   }
 
   static Sql inPage(Page page) {
@@ -223,25 +239,58 @@ final class TypedRowWriter {
     StringJoiner names = new StringJoiner(", ");
     StringJoiner texts = new StringJoiner(", ").add(PayloadSql.DEFINE_JSON);
     StringJoiner values = new StringJoiner(", ");
+    StringJoiner unfit =
+        new StringJoiner(", ", ", arrayStringConcat([", "], ' ')").add(Literals.NULL_TEXT);
     for (int i = 0; i < columns.size(); i++) {
       names.add(columns.get(i).storedName());
-      values.add(PayloadSql.valueOf(columns.get(i), "text" + i, texts));
+      values.add(PayloadSql.valueOf(columns.get(i), "text" + i, texts) + " AS value" + i);
+      unfitName(columns.get(i), i, values, texts).ifPresent(unfit::add);
       if (table.state().partial()) {
         names.add(columns.get(i).presenceName());
-        values.add(PayloadSql.hasPath(columns.get(i)));
+        values.add(PayloadSql.hasPath(columns.get(i)) + " AS present" + i);
       }
     }
     if (hasBatchPosition) {
       names.add("batch_position");
       values.add("batch_position");
     }
+    if (hasUnfit) {
+      names.add("unfit");
+    }
     Sql insert =
         forBatch(INSERT, batch)
+            .with("unfit", hasUnfit ? unfit.toString() : "")
             .with("columns", names.toString())
             .with("readable", PayloadSql.isReadable(columns))
             .with("values", values.toString())
             .with("texts", texts.toString());
     writer.withTimeout(INSERT_TIMEOUT).execute(insert);
+  }
+
+  /**
+   * Returns SQL for the column's stored name if its type did not fit what was sent, and for NULL
+   * otherwise. An empty string counts as no value.
+   *
+   * @param values gets what that SQL needs besides {@code value<i>}
+   */
+  private static Optional<String> unfitName(
+      TypedColumn column, int i, StringJoiner values, StringJoiner texts) {
+    List<String> conditions = new ArrayList<>();
+    if (!column.type().equals("String")) {
+      values.add(PayloadSql.valueOf(column.asText(), "raw" + i, texts) + " AS sent_" + i);
+      conditions.add(
+          column.array()
+              ? "arrayExists((v, t) -> isNull(v) AND ifNull(t, '') != '', value%d, sent_%<d)"
+                  .formatted(i)
+              : "isNull(value%d) AND ifNull(sent_%<d, '') != ''".formatted(i));
+    }
+    if (column.array()) {
+      values.add(PayloadSql.hasNoArray(column) + " AS sent_no_array" + i);
+      conditions.add("empty(value%d) AND sent_no_array%<d".formatted(i));
+    }
+    return conditions.stream()
+        .reduce((first, second) -> first + " OR " + second)
+        .map(isUnfit -> "if(%s, '%s', NULL)".formatted(isUnfit, column.storedName()));
   }
 
   /** Compares the shown columns of a batch's existing rows with the payloads. */

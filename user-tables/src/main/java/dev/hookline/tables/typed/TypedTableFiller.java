@@ -159,6 +159,11 @@ public final class TypedTableFiller {
         : generation;
   }
 
+  /** Returns the table's parts after the last run. */
+  TableParts parts() {
+    return parts;
+  }
+
   /** Returns the number of lost rows that the comparison has found so far. */
   long lostRows() {
     return losses.values().stream().mapToLong(Long::longValue).sum();

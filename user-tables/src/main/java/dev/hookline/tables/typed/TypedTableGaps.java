@@ -41,6 +41,10 @@ final class TypedTableGaps {
     if (!empty.isEmpty()) {
       gaps.add("NULL in all rows, so check the path and the type: " + String.join(", ", empty));
     }
+    List<String> unfit = new MissingValueTracker(client, table).readAll().unfitColumns();
+    if (!unfit.isEmpty()) {
+      gaps.add("NULL where a value does not fit the type: " + String.join(", ", unfit));
+    }
     if (counts.rowsWithKey() < counts.rows()) {
       gaps.add(
           "%s%s leaves out %s without a key"

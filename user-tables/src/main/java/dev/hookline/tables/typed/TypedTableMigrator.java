@@ -30,7 +30,7 @@ public final class TypedTableMigrator {
           org LowCardinality(String), event_type LowCardinality(String), payload_time DateTime64(3, 'UTC'), event_id String,
           other_source LowCardinality(String),
           event_time DateTime64(3, 'UTC'), received_at DateTime64(3, 'UTC'), batch_position UInt16,
-          version UInt128, readable Bool, %s,
+          version UInt128, readable Bool, unfit Nullable(String), %s,
           INDEX by_received_at received_at TYPE minmax GRANULARITY 1,
           INDEX by_event_time event_time TYPE minmax GRANULARITY 1)
       ENGINE = ReplacingMergeTree(version) PARTITION BY toYYYYMM(payload_time)
@@ -67,13 +67,14 @@ public final class TypedTableMigrator {
     this.views = new TypedViewInstaller(client, this::execute);
   }
 
-  /** Upgrades the tables and views of 0.5.0, with or without a file. */
+  /** Upgrades the tables and views of 0.5.0 and 0.6.0, with or without a file. */
   public void upgrade() {
     List<String> oldViews = views.createdWith("SQL SECURITY INVOKER");
     for (TypedTable old : TypedTables.list(client)) {
-      if (!TypedTables.storedColumns(client, old).contains("batch_position")) {
+      if (!TypedTables.storedColumns(client, old).containsAll(List.of("batch_position", "unfit"))) {
         execute(
-            "ALTER TABLE %s ADD COLUMN IF NOT EXISTS batch_position UInt16".formatted(stored(old)));
+            "ALTER TABLE %s ADD COLUMN IF NOT EXISTS batch_position UInt16, ADD COLUMN IF NOT EXISTS unfit Nullable(String)"
+                .formatted(stored(old)));
       }
       if (oldViews.contains(old.name())) {
         views.install(old, "");

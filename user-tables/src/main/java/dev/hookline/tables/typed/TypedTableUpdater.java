@@ -1,6 +1,8 @@
 package dev.hookline.tables.typed;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.ClickHouseException;
+import dev.hookline.tables.MissingValues;
 import dev.hookline.tables.TableProgress;
 import dev.hookline.tables.Watermark;
 import java.time.Duration;
@@ -16,6 +18,7 @@ public final class TypedTableUpdater {
 
   private final ClickHouseClient writer;
   private final TypedTable table;
+  private final MissingValueTracker missingValues;
   private CompletableFuture<Void> run = CompletableFuture.completedFuture(null);
   private @Nullable TypedTableFiller filler;
   private volatile TableProgress progress;
@@ -25,6 +28,7 @@ public final class TypedTableUpdater {
   public TypedTableUpdater(ClickHouseClient writer, TypedTable table) {
     this.writer = writer;
     this.table = table;
+    this.missingValues = new MissingValueTracker(writer, table);
     this.progress = TableProgress.unknown(table.checksum());
   }
 
@@ -49,14 +53,16 @@ public final class TypedTableUpdater {
     String view = writer.database() + "_own." + table.name();
     try {
       if (filler == null || !filler.canContinue(position)) {
-        progress = new TableProgress(progress.id(), Watermark.UNKNOWN, 0, 0, progress.failure());
+        publishUnknown(progress.failure());
         filler = new TypedTableFiller(writer, table, position);
       }
       filler.fill(position, RUN_TIME);
       long lost = filler.lostRows();
       String failure = lost == 0 ? "" : LostRowFinder.describe(view, lost);
+      MissingValues missing = missingValues.update(filler.parts(), filler.generation());
       progress =
-          new TableProgress(progress.id(), filler.watermark(), 0, filler.generation(), failure);
+          new TableProgress(
+              progress.id(), filler.watermark(), 0, filler.generation(), failure, missing);
       error = "";
     } catch (RuntimeException e) {
       filler = null;
@@ -64,7 +70,12 @@ public final class TypedTableUpdater {
       String failure =
           view
               + " cannot be filled. Run 'hookline migrate', or remove the cause that 'hookline status' shows.";
-      progress = new TableProgress(progress.id(), Watermark.UNKNOWN, 0, 0, failure);
+      publishUnknown(ClickHouseException.isTransient(e) ? progress.failure() : failure);
     }
+  }
+
+  private void publishUnknown(String failure) {
+    progress =
+        new TableProgress(progress.id(), Watermark.UNKNOWN, 0, 0, failure, progress.missing());
   }
 }

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.StringJoiner;
 
 /** The typed tables that a database has. */
 public final class TypedTables {
@@ -29,6 +30,10 @@ public final class TypedTables {
       WHERE database = currentDatabase() AND startsWith(name, 'typed_') AND startsWith(comment, {prefix:String})
           AND name = 'typed_' || JSONExtractString(definition, 'name')
       ORDER BY name""";
+
+  /** Takes a map from the stored names of a backup to those of the live table. */
+  private static final String RENAMED_UNFIT =
+      "if(isNull(unfit), NULL, trim(arrayStringConcat(arrayMap(n -> %s[n], splitByChar(' ', ifNull(unfit, ''))), ' ')))";
 
   private TypedTables() {}
 
@@ -77,7 +82,7 @@ public final class TypedTables {
       }
       return Optional.empty();
     } catch (ClickHouseException e) {
-      if (!e.isRejected()) {
+      if (ClickHouseException.isTransient(e)) {
         throw e;
       }
       return Optional.of(describeFailure(table, e));
@@ -119,6 +124,12 @@ public final class TypedTables {
           matches.containsKey(column) ? matches.get(column).storedName() : none);
       String presence = matches.containsKey(column) ? matches.get(column).presenceName() : "";
       values.put(column.presenceName(), stagedNames.contains(presence) ? presence : "false");
+    }
+    if (stagedNames.contains("unfit")) {
+      StringJoiner names = new StringJoiner(", ", "map(", ")").add("'', ''");
+      matches.forEach(
+          (now, then) -> names.add("'%s', '%s'".formatted(then.storedName(), now.storedName())));
+      values.put("unfit", RENAMED_UNFIT.formatted(names));
     }
     return values;
   }

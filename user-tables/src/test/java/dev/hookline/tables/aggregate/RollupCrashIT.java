@@ -11,6 +11,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -50,6 +52,18 @@ class RollupCrashIT {
       shop.catchUp(updater);
       assertThat(shop.run("SELECT sum(events) FROM sums")).containsExactly("0");
       assertThat(shop.run("SELECT sum(cents) FROM migrated_own.revenue")).containsExactly("7");
+
+      // Now the server dies between a poll and its updates.
+      List<Runnable> updates = new ArrayList<>();
+      TableUpdater interrupted = new TableUpdater(shop.writer(), updates::add, updates::add);
+      interrupted.poll();
+      server.kill();
+      updates.forEach(Runnable::run);
+      assertThat(interrupted.errors()).hasSize(2);
+      assertThat(interrupted.progress())
+          .as("an outage makes the tables lag, but does not break them")
+          .hasSize(2)
+          .allMatch(table -> table.failure().isEmpty() && table.watermark().oldest() == 0);
     }
   }
 }

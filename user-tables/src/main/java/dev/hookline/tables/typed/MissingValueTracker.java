@@ -1,0 +1,78 @@
+package dev.hookline.tables.typed;
+
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.tables.MissingValues;
+import java.util.List;
+
+/**
+ * Follows the {@link MissingValues} of one typed table. It looks only at the new rows, unless they
+ * show something new or older rows may have changed. Without new rows, it sends no query. Not
+ * thread-safe.
+ */
+final class MissingValueTracker {
+  private static final String MARKS =
+      """
+      SELECT groupUniqArrayArray(splitByChar(' ', ifNull(unfit, ''))) AS unfit_names, toBool(max(NOT readable)) AS has_unreadable
+      FROM ${rows} AND ${is_marked} AND ${types}
+      SETTINGS do_not_merge_across_partitions_select_final = 1, max_threads = 1""";
+
+  private static final String IS_MARKED = "(ifNull(unfit, '') != '' OR NOT readable)";
+
+  /** Only FINAL leaves out replaced rows. It is costly, so it skips the months without a mark. */
+  private static final String ALL_ROWS =
+      "${table} FINAL WHERE toYYYYMM(payload_time) IN (SELECT toYYYYMM(payload_time) FROM ${table} WHERE ${is_marked})";
+
+  private record Marks(List<String> unfitNames, boolean hasUnreadable) {}
+
+  private final ClickHouseClient client;
+  private final TypedTable table;
+  private MissingValues known = MissingValues.NONE;
+  private TableParts checkedParts = new TableParts(List.of());
+  private long checkedGeneration;
+
+  MissingValueTracker(ClickHouseClient client, TypedTable table) {
+    this.client = client;
+    this.table = table;
+  }
+
+  /** Returns what the table lacks after a run of its filler. */
+  MissingValues update(TableParts parts, long generation) {
+    // During a backfill the generation stays 0, so all rows are read only at its start and end.
+    if (generation != checkedGeneration
+        || !parts.changedSince(checkedParts).isEmpty()
+        || parts.insertsSince(checkedParts).filter(this::lackOtherValues).isPresent()) {
+      known = readAll();
+    }
+    checkedParts = parts;
+    checkedGeneration = generation;
+    return known;
+  }
+
+  MissingValues readAll() {
+    return read(Sql.of(ALL_ROWS));
+  }
+
+  private boolean lackOtherValues(Sql newRows) {
+    MissingValues found = read(Sql.of("${table} WHERE (${new_rows})").with("new_rows", newRows));
+    return !known.unfitColumns().containsAll(found.unfitColumns())
+        || (found.hasUnreadablePayloads() && !known.hasUnreadablePayloads());
+  }
+
+  private MissingValues read(Sql rows) {
+    Marks marks =
+        client.one(
+            Sql.of(MARKS)
+                .with("rows", rows)
+                .with("is_marked", IS_MARKED)
+                .with("table", table.storedName())
+                .with("types", table.typeCondition()),
+            Marks.class);
+    return new MissingValues(
+        table.shownColumns().stream()
+            .filter(column -> marks.unfitNames().contains(column.storedName()))
+            .map(TypedColumn::name)
+            .toList(),
+        marks.hasUnreadable());
+  }
+}
