@@ -5,8 +5,10 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonFactoryBuilder;
 import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.Arrays;
@@ -114,7 +116,7 @@ public final class JsonBody {
     } catch (MalformedBodyException e) {
       throw e;
     } catch (IOException e) {
-      throw new MalformedBodyException("not well-formed JSON: " + firstLine(e.getMessage()));
+      throw malformed(e);
     }
   }
 
@@ -196,8 +198,17 @@ public final class JsonBody {
     return Arrays.equals(bytes, from, to, prefix, 0, prefix.length);
   }
 
-  private static String firstLine(String message) {
-    int end = message == null ? -1 : message.indexOf('\n');
-    return end < 0 ? message : message.substring(0, end);
+  /**
+   * Describes a parser's error without its message, which quotes the body. The status and the
+   * detail of a reject show the description to people who may not read payloads.
+   */
+  public static MalformedBodyException malformed(IOException error) {
+    String detail = "";
+    if (error instanceof StreamConstraintsException limit) {
+      detail = ": " + limit.getOriginalMessage(); // only sizes
+    } else if (error instanceof JsonProcessingException json && json.getLocation() != null) {
+      detail = " near byte " + json.getLocation().getByteOffset();
+    }
+    return new MalformedBodyException("not well-formed JSON" + detail);
   }
 }

@@ -20,6 +20,7 @@ import dev.hookline.clients.Http;
 import dev.hookline.clients.Sleeper;
 import dev.hookline.config.ConnectionStore;
 import dev.hookline.config.Secret;
+import dev.hookline.config.SettingException;
 import dev.hookline.contract.ContentHash;
 import dev.hookline.contract.EventIdentity;
 import dev.hookline.provider.custom.CustomSources;
@@ -162,7 +163,11 @@ public final class ConnectSession implements AutoCloseable {
    * shipped description, so it may contain only {@code redact}.
    */
   Optional<SourceDescription> description() {
-    return store.read(key, ConnectedSecrets.DESCRIPTION, SourceDescription.class);
+    try {
+      return store.read(key, ConnectedSecrets.DESCRIPTION, SourceDescription.class);
+    } catch (SettingException e) { // an earlier release has accepted it, so it must be replaceable
+      return Optional.empty();
+    }
   }
 
   /**

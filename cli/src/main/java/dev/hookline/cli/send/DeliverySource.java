@@ -2,6 +2,7 @@ package dev.hookline.cli.send;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hookline.cli.CliPlugin;
 import dev.hookline.clients.HooklineException;
@@ -11,6 +12,7 @@ import dev.hookline.contract.EventIdentity;
 import dev.hookline.provider.Provider;
 import dev.hookline.provider.custom.CustomSources;
 import dev.hookline.provider.github.GitHubProvider;
+import dev.hookline.provider.json.PayloadPath;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -84,9 +86,15 @@ final class DeliverySource {
     if (field.isEmpty()) {
       throw HooklineException.error(
           "--event is missing: the bodies of " + provider.name() + " do not name their event type");
+    } else if (field.get().isEmpty()) {
+      return "unknown";
     }
     try {
-      return JSON.readTree(body).at("/" + field.get().replace('.', '/')).asText("unknown");
+      JsonNode value = JSON.readTree(body);
+      for (String key : PayloadPath.parse("type", field.get()).keys()) {
+        value = value.path(key);
+      }
+      return value.asText("unknown");
     } catch (IOException e) {
       // An invalid body is sent too. The gateway's response says what is wrong.
       return "unknown";

@@ -2,6 +2,7 @@ package dev.hookline.cli.connect;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.hookline.cli.CommandRun;
@@ -331,6 +332,21 @@ class ConnectCommandTest {
     ApiConfig.GitHub access = store().read(KEY, "api", ApiConfig.GitHub.class).orElseThrow();
     assertThat(access.appId()).isPresent();
     assertThat(access.token()).isEmpty();
+  }
+
+  @Test
+  void aStoredDescriptionThatIsNoLongerValidCanBeReplaced(@TempDir Path directory)
+      throws IOException {
+    Path file = Files.writeString(directory.resolve("posthog.yaml"), "redact: ip_or_email");
+    connect("custom", "acme", file.toString());
+    Path stored = store().file(new ConnectionStore.Key("acme", "custom-posthog"), "yaml");
+    Files.writeString(stored, Files.readString(stored).replace("ip_or_email", "ip|email"));
+    assertThatThrownBy(() -> ConnectedSecrets.addTo(Map.of(), store()))
+        .hasMessageContaining("redact");
+
+    assertThat(connect("custom", "acme", file.toString()).exitCode()).isZero();
+
+    assertThat(ConnectedSecrets.addTo(Map.of(), store())).containsKey("acme");
   }
 
   @Test

@@ -22,6 +22,7 @@ import dev.hookline.provider.json.FieldReader;
 import dev.hookline.provider.json.Fields;
 import dev.hookline.provider.json.ParsedBody;
 import dev.hookline.provider.json.PathTree;
+import dev.hookline.provider.json.PayloadPath;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -49,7 +50,7 @@ public class CustomProvider implements Provider {
   private final TypeSelector type;
   private final Optional<Selector> time;
   private final Optional<Selector> echo;
-  private final List<String> paths;
+  private final List<PayloadPath> paths;
   private final PathTree pathTree;
   private final Optional<Redaction> redaction;
 
@@ -69,14 +70,14 @@ public class CustomProvider implements Provider {
             description.type().stream().map(text -> Selector.parse("type", text)).toList());
     time = description.time().map(text -> Selector.parse("time", text));
     echo = description.echo().map(text -> Selector.parse("echo", text));
+    List<Selector> stored =
+        Stream.of(id.parts(), type.parts(), time.stream().toList()).flatMap(List::stream).toList();
     paths =
-        Stream.concat(
-                Stream.concat(id.parts().stream(), type.parts().stream()),
-                Stream.of(timestamp, time, echo).flatMap(Optional::stream))
+        Stream.concat(stored.stream(), Stream.of(timestamp, echo).flatMap(Optional::stream))
             .flatMap(selector -> selector.paths().stream())
             .toList();
-    pathTree = PathTree.of(paths);
-    redaction = Redaction.of(description);
+    pathTree = PathTree.ofParsed(paths);
+    redaction = Redaction.of(description, stored);
   }
 
   @Override
@@ -190,7 +191,7 @@ public class CustomProvider implements Provider {
     Optional<String> givenId = readId(headers, fields);
     Optional<String> challenge = echo.flatMap(field -> field.read(headers, () -> fields));
     if (givenId.isEmpty() && challenge.isPresent()) {
-      return new Identification.Handshake(echo.get().name(), challenge.get());
+      return new Identification.Handshake(echo.get().paths().get(0).keys().get(0), challenge.get());
     }
     if (!id.parts().isEmpty() && !LabelValidator.isLabel(givenId.orElse(null))) {
       return new Identification.Unidentified(

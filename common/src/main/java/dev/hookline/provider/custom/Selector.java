@@ -4,13 +4,16 @@ import dev.hookline.config.SettingException;
 import dev.hookline.provider.RequestHeaders;
 import dev.hookline.provider.json.Fields;
 import dev.hookline.provider.json.JsonValue;
+import dev.hookline.provider.json.PayloadPath;
+import dev.hookline.provider.json.PayloadPath.Kind;
+import dev.hookline.provider.json.PayloadPath.Step;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * Locates a value in a request: either a body field, such as {@code data.id}, or a header, written
@@ -24,17 +27,21 @@ final class Selector {
 
   private static final Pattern HEADER =
       Pattern.compile("header: ?([\\w-]+(?:\\|[\\w-]+)*)(?: +([!-~]+))?");
-  private static final Pattern PATH =
-      Pattern.compile("(?i)(?!headers? ?:|\\$\\.)[^.\\s\\[]+(\\.[^.\\s\\[]+){0,19}");
+  private static final Pattern LIKE_HEADER = Pattern.compile("(?i)headers? ?:");
 
-  private final boolean isHeader;
+  /** The text between two {@code |} that are not within a quoted key. */
+  private static final Pattern ALTERNATIVE = Pattern.compile("(?:\\[\"[^\"]+\"]|[^|])++");
+
+  private final List<PayloadPath> paths;
   private final List<String> names;
+  private final List<String> fields;
   private final String prefix;
   private final Pattern entry;
 
-  private Selector(boolean isHeader, String name, String prefix) {
-    this.isHeader = isHeader;
-    this.names = List.of(name.split("\\|"));
+  private Selector(List<String> names, List<PayloadPath> paths, String prefix) {
+    this.names = names;
+    this.paths = paths;
+    this.fields = paths.stream().map(PayloadPath::toString).toList();
     this.prefix = prefix;
     this.entry = Pattern.compile("(?<![^ ,;])" + Pattern.quote(prefix) + "([^ ,;]+)");
   }
@@ -47,19 +54,39 @@ final class Selector {
   static Selector parse(String key, String text) {
     Matcher header = HEADER.matcher(text);
     if (header.matches()) {
-      return new Selector(true, header.group(1), header.group(2) == null ? "" : header.group(2));
+      String prefix = header.group(2) == null ? "" : header.group(2);
+      return new Selector(List.of(header.group(1).split("\\|")), List.of(), prefix);
     }
-    if (Stream.of(text.split("\\|", -1)).allMatch(PATH.asMatchPredicate())) {
-      return new Selector(false, text, "");
+    List<String> alternatives =
+        ALTERNATIVE.matcher(text).results().map(MatchResult::group).toList();
+    List<String> names =
+        !text.isEmpty() && String.join("|", alternatives).equals(text)
+            ? alternatives
+            : List.of(text);
+    return new Selector(names, names.stream().map(name -> parseField(key, name)).toList(), "");
+  }
+
+  /**
+   * Parses the path of one field. A number between dots is only a key here, because reading an
+   * array would change the ids of existing events.
+   */
+  static PayloadPath parseField(String key, String text) {
+    PayloadPath path = PayloadPath.parse(key, text);
+    if (LIKE_HEADER.matcher(text).lookingAt() || !path.steps().stream().allMatch(Selector::isKey)) {
+      throw new SettingException(
+          key,
+          "must be a path in the body without arrays, such as 'data.id' or 'data[\"order id\"]', or a"
+              + " header with an optional prefix, such as 'header:X-Signature t='");
     }
-    throw new SettingException(
-        key,
-        "must be a path in the body without arrays, such as 'data.id', or a header with an optional"
-            + " prefix, such as 'header:X-Signature t='");
+    return path;
+  }
+
+  private static boolean isKey(Step step) {
+    return step.kind() == Kind.QUOTED || (step.kind() == Kind.PLAIN && !step.key().contains(" "));
   }
 
   boolean isHeader() {
-    return isHeader;
+    return paths.isEmpty();
   }
 
   /** Returns the header name or body path. If there are alternatives, returns the first. */
@@ -68,8 +95,8 @@ final class Selector {
   }
 
   /** Returns the paths in the body; none for a header. */
-  List<String> paths() {
-    return isHeader ? List.of() : names;
+  List<PayloadPath> paths() {
+    return paths;
   }
 
   /**
@@ -77,9 +104,9 @@ final class Selector {
    * none, returns the value at the last path.
    */
   JsonValue value(Fields body) {
-    JsonValue value = body.value(name());
+    JsonValue value = body.value(fields.get(0));
     for (int i = 1; i < names.size() && isMissing(value); i++) {
-      value = body.value(names.get(i));
+      value = body.value(fields.get(i));
     }
     return value;
   }
@@ -104,7 +131,7 @@ final class Selector {
    * @return empty if the value is absent or null
    */
   Optional<String> read(RequestHeaders headers, Supplier<Fields> body) {
-    if (isHeader) {
+    if (isHeader()) {
       return prefix.isEmpty() ? header(headers) : entries(headers).stream().findFirst();
     }
     JsonValue value = value(body.get());
@@ -129,7 +156,7 @@ final class Selector {
    * because the value is then already in the body.
    */
   void write(Map<String, String> headers, String value) {
-    if (isHeader) {
+    if (isHeader()) {
       headers.merge(name(), prefix + value, (first, second) -> first + "," + second);
     }
   }
@@ -137,7 +164,7 @@ final class Selector {
   /** Describes the selector for error messages, such as {@code 't=' in header Stripe-Signature}. */
   @Override
   public String toString() {
-    String place = (isHeader ? "header " : "the body's field ") + name();
+    String place = (isHeader() ? "header " : "the body's field ") + name();
     return prefix.isEmpty() ? place : "'" + prefix + "' in " + place;
   }
 }

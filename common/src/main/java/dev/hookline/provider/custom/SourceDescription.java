@@ -2,6 +2,7 @@ package dev.hookline.provider.custom;
 
 import dev.hookline.config.Setting;
 import dev.hookline.config.SettingException;
+import dev.hookline.provider.json.PayloadPath;
 import dev.hookline.provider.json.Timestamps;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -136,8 +137,7 @@ public record SourceDescription(
     type.forEach(text -> stored.add(Selector.parse("type", text)));
     time.ifPresent(text -> stored.add(Selector.parse("time", text)));
     require(
-        echo.filter(text -> Selector.parse("echo", text).isHeader() || text.contains("."))
-            .isEmpty(),
+        echo.map(text -> isTopLevel(Selector.parse("echo", text))).orElse(true),
         "echo",
         "must be a top-level field of the body, such as 'challenge'");
     validateSigned(signed, id, each, signedAt);
@@ -169,7 +169,7 @@ public record SourceDescription(
         "redact",
         "needs 'id'. Without one, an event is identified by its hash, so events that differ only in"
             + " removed values would count once, and a retry twice if the list changes");
-    redact.forEach(path -> validateRedacted(path, each, stored));
+    redact.forEach(path -> Redaction.validate("redact", path, batchKeys(each), stored));
   }
 
   private static void validateSigned(
@@ -198,23 +198,19 @@ public record SourceDescription(
   private static void validateTokenField(
       String field, boolean usesToken, Optional<HandshakeKind> handshake, List<Selector> stored) {
     require(
-        field.matches("[\\w$-]+"),
+        Selector.parseField("tokenField", field).steps().size() == 1,
         "tokenField",
         "must be a top-level field of the body, such as 'api_key'");
     require(
         usesToken && handshake.isEmpty(),
         "tokenField",
         "needs 'signature: token' and no 'handshake'; change those, or remove this");
-    Redaction.validate("tokenField", field, stored);
+    Redaction.validate("tokenField", field, List.of(), stored);
   }
 
-  private static void validateRedacted(String path, Optional<String> each, List<Selector> stored) {
-    Redaction.validate("redact", path, stored);
-    String elements = each.map(batch -> batch.equals(".") ? "" : batch + ".*.").orElse("");
-    require(
-        elements.isEmpty() || !path.startsWith(elements),
-        "redact",
-        "starts at the element of a batch; remove '%s' from '%s'".formatted(elements, path));
+  private static boolean isTopLevel(Selector selector) {
+    return !selector.isHeader()
+        && selector.paths().stream().allMatch(path -> path.steps().size() == 1);
   }
 
   private static void validateTimeZone(String zone, Optional<String> time) {
@@ -228,7 +224,7 @@ public record SourceDescription(
   private static void validateBatch(
       String each, List<String> id, Optional<Selector> signedAt, Optional<String> echo) {
     require(
-        each.equals(".") || !Selector.parse("each", each).isHeader(),
+        each.equals(".") || Selector.parse("each", each).paths().size() == 1,
         "each",
         "must be '.' or a path in the body, such as 'data.events'");
     require(
@@ -245,6 +241,22 @@ public record SourceDescription(
   /** Returns whether the sender authenticates with the secret itself instead of a signature. */
   public boolean usesToken() {
     return signature.filter(TOKEN::equals).isPresent();
+  }
+
+  /** Returns the keys that lead to the elements of a batch; none if they are at the top level. */
+  public List<String> batchKeys() {
+    return batchKeys(each);
+  }
+
+  private static List<String> batchKeys(Optional<String> each) {
+    return each.filter(path -> !path.equals("."))
+        .map(path -> PayloadPath.parse("each", path).keys())
+        .orElse(List.of());
+  }
+
+  /** Returns the name of the field that {@code tokenField} selects. */
+  public Optional<String> tokenKey() {
+    return tokenField.map(path -> PayloadPath.parse("tokenField", path).keys().get(0));
   }
 
   SourceDescription withRedact(List<String> paths) {

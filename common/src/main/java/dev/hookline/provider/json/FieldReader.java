@@ -1,9 +1,7 @@
 package dev.hookline.provider.json;
 
 import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import dev.hookline.contract.ContentType;
 import dev.hookline.contract.JsonBody;
 import dev.hookline.contract.MalformedBodyException;
@@ -65,9 +63,7 @@ public final class FieldReader {
     } catch (MalformedBodyException e) {
       throw e;
     } catch (IOException e) {
-      // Leave out the parser's message, because it quotes the body, and the read-only analyst user
-      // can see a reject's detail.
-      throw new MalformedBodyException("not well-formed JSON" + describe(e));
+      throw JsonBody.malformed(e);
     }
   }
 
@@ -213,14 +209,5 @@ public final class FieldReader {
       i += json[i] == '\\' ? 1 : 0;
     }
     return true;
-  }
-
-  private static String describe(IOException error) {
-    if (error instanceof StreamConstraintsException limit) {
-      return ": " + limit.getOriginalMessage(); // only sizes
-    }
-    return error instanceof JsonProcessingException json && json.getLocation() != null
-        ? " near byte " + json.getLocation().getByteOffset()
-        : "";
   }
 }

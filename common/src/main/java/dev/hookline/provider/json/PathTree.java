@@ -9,7 +9,7 @@ import java.util.function.Predicate;
 
 /**
  * The paths to read from a body, as a tree of field names. It tells a streaming parser which fields
- * to enter and which to skip. A path is names joined by dots, so names cannot contain dots.
+ * to enter and which to skip. Each step of a {@link PayloadPath} is the name of a field here.
  */
 public final class PathTree {
 
@@ -59,8 +59,13 @@ public final class PathTree {
 
   private PathTree() {}
 
-  /** Creates a tree from dotted paths. */
+  /** Creates a tree from the dotted paths of a built-in provider. */
   public static PathTree of(Collection<String> paths) {
+    return ofParsed(paths.stream().map(path -> PayloadPath.parse("", path)).toList());
+  }
+
+  /** Creates a tree whose {@link Fields} are found under the {@code toString} of each path. */
+  public static PathTree ofParsed(Collection<PayloadPath> paths) {
     PathTree tree = new PathTree();
     paths.forEach(path -> tree.node(path).selected = true);
     return tree;
@@ -88,7 +93,7 @@ public final class PathTree {
    * @param paths the paths to read, relative to each element
    */
   public PathTree withElements(String array, List<String> paths, Predicate<Fields> filter) {
-    Node node = node(array);
+    Node node = node(PayloadPath.parse("", array));
     node.elements = of(paths);
     node.filter = filter;
     return this;
@@ -100,7 +105,7 @@ public final class PathTree {
    * Fields#kind} can tell an empty array from a missing one.
    */
   public PathTree withValues(String array, String field) {
-    node(array).selected = true;
+    node(PayloadPath.parse("", array)).selected = true;
     return withElements(array, List.of(field), element -> !element.id(field).isEmpty());
   }
 
@@ -108,11 +113,13 @@ public final class PathTree {
     return root;
   }
 
-  private Node node(String path) {
+  private Node node(PayloadPath path) {
     Node node = root;
-    for (String name : path.split("\\.", -1)) {
-      String childPath = node == root ? name : node.path + "." + name;
-      node = node.children.computeIfAbsent(name, key -> new Node(childPath));
+    for (int i = 0; i < path.steps().size(); i++) {
+      PayloadPath child = new PayloadPath(path.steps().subList(0, i + 1));
+      node =
+          node.children.computeIfAbsent(
+              path.steps().get(i).key(), key -> new Node(child.toString()));
     }
     return node;
   }

@@ -46,8 +46,8 @@ class SourceDescriptionTest {
           signature: 'Header:S'                                      | signature     | with an optional prefix
           signature: 'header:'                                       | signature     | with an optional prefix
           signature: 'header:S', id: 'items[0].id'                   | id            | without arrays
-          signature: 'header:S', type: '$.type'                      | type          | such as 'data.id'
-          signature: 'header:S', time: 'a..b'                        | time          | such as 'data.id'
+          signature: 'header:S', type: '$.type'                      | type          | such as data.id
+          signature: 'header:S', time: 'a..b'                        | time          | such as data.id
           signature: 'header:S', hash: md5                           | hash          | sha256 or sha1
           signature: 'header:S', key: hex                            | key           | text or base64
           signature: 'header:S', singed: '{body}'                    | singed        | did you mean signed
@@ -75,9 +75,20 @@ class SourceDescriptionTest {
           signature: token, id: a.b, redact: a                       | redact        | covers the body's field a.b
           signature: token, id: i, type: [t, a.b], redact: '*.b'     | redact        | covers the body's field a.b
           signature: token, id: i, time: t, redact: ['*']            | redact        | covers
-          signature: token, id: i, redact: 'items[*].a'              | redact        | such as 'items.*.email'
+          signature: token, id: i, redact: 'items[].a'               | redact        | such as data.id
+          signature: token, id: i, redact: "tags['a.b']"             | redact        | such as data.id
+          signature: token, id: i, redact: 'tags[a.b]'               | redact        | such as data.id
+          signature: token, id: i, redact: 'items[-1]'               | redact        | such as data.id
+          signature: token, id: i, redact: 'tags."a.b"'              | redact        | write it as
+          signature: token, id: i, redact: 'a, b'                    | redact        | write it as
+          signature: token, id: i, redact: '/a/b'                    | redact        | write it as
+          signature: token, id: i, redact: '$["a"]'                  | redact        | write it as
+          signature: token, id: i, redact: '[*].a'                   | redact        | write it as
+          signature: token, id: '["a.b"]', redact: a.b               | redact        | covers
+          signature: token, each: b, id: i, redact: 'b[*].ip'        | redact        | remove 'b.*.'
+          signature: token, each: 'b.*'                              | each          | without arrays
           signature: token, id: i, redact: '*_email'                 | redact        | a whole name
-          signature: token, id: i, redact: '$.a'                     | redact        | a path in the body
+          signature: token, id: i, redact: '$.a'                     | redact        | such as data.id
           signature: token, each: b, id: i, redact: 'b.*.ip'         | redact        | remove 'b.*.'
           signature: token, tokenField: a.b                          | tokenField    | top-level field
           signature: token, id: key, tokenField: key                 | tokenField    | covers

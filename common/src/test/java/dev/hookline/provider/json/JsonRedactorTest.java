@@ -3,7 +3,7 @@ package dev.hookline.provider.json;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -22,6 +22,9 @@ class JsonRedactorTest {
           a.*.b     | {"a":[{"b":1,"c":2},7,[{"b":3}]]}        | {"a":[{"b":null,"c":2},7,[{"b":null}]]}
           a.b       | {"a":[{"b":1},{"b":2}],"a.b":3}          | {"a":[{"b":null},{"b":null}],"a.b":null}
           a.1       | {"a":[1,2,3]}                            | {"a":[1,null,3]}
+          a[0]      | {"a":[1,2,3]}                            | {"a":[null,2,3]}
+          ["a.b"]   | {"a":{"b":1},"a.b":2}                    | {"a":{"b":1},"a.b":null}
+          *.b       | {"a":"b=1","c":2}                        | {"a":"b=1","c":2}
           a.b       | {"a":"cus_1"}                            | {"a":"cus_1"}
           $set.A B  | {"$set":{"A B":"x"}}                     | {"$set":{"A B":null}}
           a,a.b,*.c | {"a":{"b":1},"d":{"c":2}}                | {"a":null,"d":{"c":null}}
@@ -39,7 +42,9 @@ class JsonRedactorTest {
   }
 
   private static String redact(String paths, String json) {
-    JsonRedactor redactor = new JsonRedactor(List.of(paths.split(",")));
+    JsonRedactor redactor =
+        new JsonRedactor(
+            Stream.of(paths.split(",")).map(path -> PayloadPath.parse("", path)).toList());
     return new String(redactor.redact(json.getBytes(UTF_8)), UTF_8);
   }
 }

@@ -152,7 +152,7 @@ public final class Authenticator {
 
   private static Optional<String> tokenField(Provider provider) {
     return provider instanceof CustomProvider custom
-        ? custom.description().tokenField()
+        ? custom.description().tokenKey()
         : Optional.empty();
   }
 

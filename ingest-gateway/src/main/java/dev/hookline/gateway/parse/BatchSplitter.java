@@ -11,6 +11,7 @@ import dev.hookline.contract.ContentType;
 import dev.hookline.contract.JsonBody;
 import dev.hookline.gateway.respond.EarlyResponse;
 import dev.hookline.gateway.respond.Problem;
+import dev.hookline.provider.custom.SourceDescription;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -31,6 +32,13 @@ final class BatchSplitter {
 
   private final byte[] body;
   private final List<String> path;
+
+  /**
+   * The paths of {@code redact} start at an event. Anything but an element of the described array
+   * may be an envelope around the events, in which they would find nothing.
+   */
+  private final boolean requiresArray;
+
   private final JsonParser parser;
   private final List<Slice> elements = new ArrayList<>();
 
@@ -47,21 +55,22 @@ final class BatchSplitter {
     }
   }
 
-  private BatchSplitter(byte[] body, String each, JsonParser parser) {
+  private BatchSplitter(byte[] body, SourceDescription description, JsonParser parser) {
     this.body = body;
-    this.path = each.equals(".") ? List.of() : List.of(each.split("\\."));
+    this.path = description.batchKeys();
+    this.requiresArray = !path.isEmpty() && !description.redact().isEmpty();
     this.parser = parser;
   }
 
   /** Validates the whole body, and returns the elements at the path {@code each}. */
-  static List<Slice> split(byte[] body, String each) throws EarlyResponse {
+  static List<Slice> split(byte[] body, SourceDescription description) throws EarlyResponse {
     // Windows tools may start a file with a byte order mark. Overwrite it with spaces instead of
     // removing it, so that the byte offsets stay the same.
     if (Arrays.equals(body, 0, Math.min(body.length, BOM.length), BOM, 0, BOM.length)) {
       Arrays.fill(body, 0, BOM.length, (byte) ' ');
     }
     try (JsonParser parser = JsonBody.parser(ContentType.JSON, body)) {
-      return new BatchSplitter(body, each, parser).readBody();
+      return new BatchSplitter(body, description, parser).readBody();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -106,8 +115,8 @@ final class BatchSplitter {
       while (parser.nextToken() != JsonToken.END_ARRAY) {
         readTopLevel();
       }
-    } else if (!follow(0)) {
-      add(start);
+    } else if (!follow(0, /* isInArray= */ false)) {
+      add(start, /* isInArray= */ false);
     }
   }
 
@@ -115,21 +124,21 @@ final class BatchSplitter {
    * Adds the elements in the current value, which was reached by following the first {@code depth}
    * names of the path. Returns whether the rest of the path exists in that value.
    */
-  private boolean follow(int depth) throws IOException, EarlyResponse {
+  private boolean follow(int depth, boolean isInArray) throws IOException, EarlyResponse {
     boolean found = depth == path.size();
     if (parser.hasToken(JsonToken.START_ARRAY)) {
       while (parser.nextToken() != JsonToken.END_ARRAY) {
-        found |= follow(depth);
+        found |= follow(depth, /* isInArray= */ true);
       }
     } else if (found) {
       int start = tokenStart();
       parser.skipChildren();
-      add(start);
+      add(start, isInArray);
     } else if (parser.hasToken(JsonToken.START_OBJECT)) {
       while (parser.nextToken() == JsonToken.FIELD_NAME) {
         boolean isOnPath = parser.currentName().equals(path.get(depth));
         if (parser.nextToken() != JsonToken.VALUE_NULL && isOnPath) {
-          found |= follow(depth + 1);
+          found |= follow(depth + 1, isInArray);
         } else {
           parser.skipChildren();
         }
@@ -139,7 +148,12 @@ final class BatchSplitter {
   }
 
   /** Adds the element that ends with the current token. */
-  private void add(int start) throws IOException, EarlyResponse {
+  private void add(int start, boolean isInArray) throws IOException, EarlyResponse {
+    if (requiresArray && !isInArray) {
+      throw malformed(
+          "expected an array at '%s', which 'redact' needs. Send one, or correct 'each' in the description"
+              .formatted(String.join(".", path)));
+    }
     if (elements.size() == MAX_ELEMENTS) {
       throw new EarlyResponse(
           Problem.TOO_LARGE,

@@ -73,7 +73,7 @@ public final class DeliveryParser {
     if (provider.description().each().isEmpty()) {
       return parseEvent(provider, delivery, BodyDecoder.contentType(provider, delivery), permit);
     }
-    List<Slice> slices = BatchSplitter.split(delivery.body(), provider.description().each().get());
+    List<Slice> slices = BatchSplitter.split(delivery.body(), provider.description());
     if (!permit.reserve(
         delivery.body().length + slices.size() * ELEMENT_OVERHEAD_BYTES, slices.size() > 1)) {
       throw EarlyResponse.busy();
@@ -220,8 +220,7 @@ public final class DeliveryParser {
     Identified identified = provider.identifyElement(event.headers(), payload);
     if (identified.deliveryId().equals(CustomSources.MISSING_ID)
         && !provider.description().redact().isEmpty()) {
-      // A hash could not tell redacted events apart. And if 'each' has missed the elements, this is
-      // the whole body, in which the paths have found nothing.
+      // A hash could not tell redacted events apart.
       throw new EarlyResponse(
           Problem.UNIDENTIFIED,
           ("element %d of the batch has no usable id in %s, which 'redact' needs; nothing is stored."

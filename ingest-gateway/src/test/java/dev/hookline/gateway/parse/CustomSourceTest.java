@@ -34,16 +34,25 @@ import dev.hookline.provider.RequestHeaders;
 import dev.hookline.provider.WebhookNormalizer;
 import dev.hookline.provider.custom.CustomSources;
 import dev.hookline.secrets.OrganisationConfig;
+import dev.hookline.testsupport.docs.Checkout;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Follows the requests of custom sources from their headers to the job's event. */
 class CustomSourceTest implements EventPublisher {
@@ -238,6 +247,132 @@ class CustomSourceTest implements EventPublisher {
     assertRefused(send("custom-a", "{\"events\":[{\"id\":1},{\"ip\":2}]}"), 400, "element 2");
     assertRefused(send("custom-a", "{\"event\":[{\"id\":1,\"ip\":2}]}"), 400, "'each'");
     assertThat(published).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "{'id':1,'data':[{'id':2,'email':'ada'}]}",
+        "{'id':1,'events':null,'data':[{'id':2,'email':'ada'}]}",
+        "{'events':{'id':1,'items':[{'id':2,'email':'ada'}]}}",
+        "{'events':'[{id:2,email:ada}]'}",
+        "{'events':[{'id':2},'ada']}",
+        "[{'id':1,'data':[{'id':2,'email':'ada'}]}]",
+        "{'events':[{'id':2}]}\n{'id':1,'data':[{'id':3,'email':'ada'}]}",
+        "{'events':[{'id':2,'email':'ada",
+        "{'events':[{'id':2}]} ada"
+      })
+  void aRedactedSourceRefusesABodyThatIsNotItsBatch(String body) {
+    describe("custom-a", Map.of("each", "events", "id", "id", "redact", "email"));
+
+    WebhookResponse response = send("custom-a", body.replace('\'', '"'));
+
+    assertThat(response.status()).isEqualTo(400);
+    assertThat(response.fields().toString()).doesNotContain("ada");
+    assertThat(published).isEmpty();
+  }
+
+  /** The status shows these errors too. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "{'id':1,'email':ada}",
+        "{'id':1} ada",
+        "ada",
+        "\uFEFF{'id':1,'email':ada}",
+        "{\0'\0ada"
+      })
+  void theErrorForAMalformedBodyDoesNotQuoteIt(String body) {
+    describe("custom-a", Map.of("id", "id", "redact", "email"));
+
+    WebhookResponse response = send("custom-a", body.replace('\'', '"'));
+
+    assertThat(response.status()).isEqualTo(400);
+    assertThat(response.fields().toString()).doesNotContain("ada");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          tags["client.address"] | 'tags':{'client.address':'ada','route':'kept'}
+          to[*].email            | 'to':[{'email':'ada','n':'kept'}]
+          to.*.email             | 'to':{'email':'ada','n':'kept'}
+          to[0].email            | 'to':{'email':'ada','n':'kept'}
+          to.*                   | 'to':'ada','n':'kept'
+          user[email]            | 'user[email]':'ada','user':{'email':'ada','n':'kept'}
+          user                   | 'user[email]':'ada','users':'kept'
+          to.*.email             | 'to[0][email]':'ada','to[0][n]':'kept'
+          user.email             | 'user':'{\\'email\\':\\'ada\\'}','n':'kept'
+          user.email             | 'user':['email=ada','kept']
+          events.email           | 'email':'ada','n':'kept'
+          $set                   | '\\u0024set':'ada','$set':'ada','n':'kept'
+          key.*.id               | 'key':{'id':1,'user':{'id':'ada'}},'n':'kept'
+          """)
+  void aPathRemovesWhateverItMayMean(String path, String fields) {
+    describe("custom-a", Map.of("each", "events", "id", "key.id", "redact", path));
+
+    send("custom-a", "{'events':[{'key':{'id':1},%s}]}".formatted(fields).replace('\'', '"'));
+
+    assertThat(onlyEvent().identity().eventId()).isEqualTo("1");
+    assertThat(new String(published.get(0).body(), UTF_8)).contains("kept").doesNotContain("ada");
+  }
+
+  @Test
+  void everyPathOfADescriptionCanQuoteAKey() {
+    describe(
+        "custom-a",
+        Map.of(
+            "each", "[\"a.b\"]",
+            "id", List.of("[\"x|y\"]", "c[\"d.e\"]", "c.d.e", "l.0"),
+            "type", "none|[\"the type\"]",
+            "time", "at[utc]"));
+
+    send(
+        "custom-a",
+        """
+        {"a.b": [{"x|y": 1, "c": {"d.e": 2, "d": {"e": 3}}, "l": [4], "the type": "t", "at[utc]": 1772442000}]}""");
+
+    // An id never has a value from an array, because it had none in earlier releases.
+    assertThat(onlyEvent().identity().eventId()).isEqualTo("1:2:3:");
+    assertThat(onlyEvent().receipt().eventType()).isEqualTo("t");
+    assertThat(onlyEvent().time().eventTime()).isEqualTo("2026-03-02T09:00:00Z");
+  }
+
+  /** The rows say where the SDKs for Python and Node.js put a person's data. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          PostHog     | '$set':{'name':'ada'},'$set_once':{'name':'ada'}
+          PostHog     | 'properties':{'$set':{'name':'ada'},'$set_once':{'name':'ada'}}
+          PostHog     | 'properties':{'$group_set':{'owner':'ada'}}
+          PostHog     | 'properties':{'email':'ada','$ip':'ada','$user_agent':'ada','$raw_user_agent':'ada'}
+          Segment     | 'traits':{'name':'ada'},'context':{'traits':{'name':'ada'},'ip':'ada'}
+          Segment     | 'context':{'userAgent':'ada','userAgentData':{'model':'ada'},'location':{'city':'ada'}}
+          RudderStack | 'traits':{'name':'ada'},'context':{'traits':{'name':'ada'},'ip':'ada'}
+          """)
+  void theGuidesListRemovesWhatAnSdkSendsAboutAPerson(String sender, String fields)
+      throws IOException {
+    Matcher advice =
+        Pattern.compile("For [\\w ]*" + sender + "[\\w ]*, start with `\\[(.*?)]`")
+            .matcher(Files.readString(Checkout.root().resolve("docs/connect/custom-sources.md")));
+    assertThat(advice.find()).isTrue();
+    String source = "custom-" + sender.toLowerCase(Locale.ROOT);
+    configure(
+        Map.of(
+            "secrets", Map.of(source, List.of("secret")),
+            "sources", Map.of(source, Map.of("redact", List.of(advice.group(1).split(", "))))));
+    String batch = "{'batch':[{'uuid':1,'messageId':1,%s}]}".formatted(fields);
+
+    send(source, Map.of("Authorization", "secret"), batch.replace('\'', '"'), NOW);
+
+    assertThat(published).hasSize(1);
+    assertThat(new String(published.get(0).body(), UTF_8)).doesNotContain("ada");
   }
 
   @Test
