@@ -194,12 +194,12 @@ class RejectsCommandIT extends AuditedLog {
         "INSERT INTO normalized_events (org, source, event_id, payload) VALUES ('shop', 'custom-woo', 'aa11', '%s')"
             .formatted(bodies.get(0)));
     for (String body : bodies.subList(1, 3)) {
-      sendConflict(body);
+      sendReject("shop", "aa11", "identity_conflict", body);
     }
 
-    describe("header:Delivery");
+    describe("shop", "id: header:Delivery");
     assertThat(rejects("replay --org shop").out()).contains("correct 'id'", "0 replayed, 2 not");
-    describe("[header:Delivery, id]");
+    describe("shop", "id: [header:Delivery, id]");
     assertThat(rejects("replay --org shop").out())
         .contains(
             "sent shop:custom-woo:aa11:502",
@@ -207,22 +207,44 @@ class RejectsCommandIT extends AuditedLog {
             "1 replayed, 1 not");
   }
 
-  private void describe(String id) throws IOException {
+  @Test
+  void aReplayStoresNothingThatHasBeenRedactedSinceTheReject() throws Exception {
+    run(
+        "INSERT INTO normalized_events (org, source, event_id, payload) VALUES ('mail', 'custom-woo', 'old', '{\"id\":1}')");
+    sendReject("mail", "old", "identity_conflict", "{\"id\":2,\"email\":\"ada\"}");
+    sendReject("mail", "3", "invalid_header", "{\"id\":3,\"email\":\"ada\"}");
+    sendReject("mail", "old", "identity_conflict", "{\"id\":4,\"data\":[{\"email\":\"ada\"}]}");
+    sendReject("mail", "ada", "invalid_header", "{\"id\":5,\"email\":\"ada\"}");
+    describe("mail", "each: events, id: id, redact: email");
+
+    assertThat(rejects("replay --org mail").out())
+        .contains("may be a whole batch", "may be a redacted value", "2 replayed, 2 not");
+
+    for (String id : List.of("2", "3")) {
+      var sent = recordsOf("mail:custom-woo:" + id);
+      assertThat(sent.get(sent.size() - 1).value())
+          .asString(UTF_8)
+          .isEqualTo("{\"id\":%s,\"email\":null}", id);
+    }
+  }
+
+  private void describe(String org, String keys) throws IOException {
     Files.writeString(
         home.resolve("gateway.yaml"),
-        "organisations: {shop: {secrets: {custom-woo: [secret]}, sources: {custom-woo: {signature: 'header:S', id: %s}}}}"
-            .formatted(id));
+        "organisations: {%s: {secrets: {custom-woo: [secret]}, sources: {custom-woo: {signature: 'header:S', %s}}}}"
+            .formatted(org, keys));
     installation.set("gatewayConfig", "gateway.yaml");
   }
 
-  private static void sendConflict(String json) throws Exception {
+  private static void sendReject(String org, String id, String reason, String json)
+      throws Exception {
     byte[] body = json.getBytes(UTF_8);
     WireRecord wire =
         RecordCodec.encode(
             new WebhookRecord(
-                new EventIdentity("shop", "custom-woo", "aa11"),
+                new EventIdentity(org, "custom-woo", id),
                 "",
-                "aa11",
+                id,
                 "event",
                 ContentType.JSON,
                 Instant.now().truncatedTo(ChronoUnit.MILLIS),
@@ -237,8 +259,8 @@ class RejectsCommandIT extends AuditedLog {
       run(
           """
           INSERT INTO rejected_events (topic, kafka_partition, kafka_offset, reason, org, source, event_id, content_hash)
-          VALUES ('webhook-events', %d, %d, 'identity_conflict', 'shop', 'custom-woo', 'aa11', '%s')"""
-              .formatted(sent.partition(), sent.offset(), ContentHash.of(body)));
+          VALUES ('webhook-events', %d, %d, '%s', '%s', 'custom-woo', '%s', '%s')"""
+              .formatted(sent.partition(), sent.offset(), reason, org, id, ContentHash.of(body)));
     }
   }
 
@@ -266,15 +288,19 @@ class RejectsCommandIT extends AuditedLog {
     return installation.run(("rejects " + arguments).split(" "));
   }
 
-  /** The records of one identity, oldest first. */
   private List<ConsumerRecord<byte[], byte[]>> records(String id) {
+    return recordsOf("acme:github:" + id);
+  }
+
+  /** The records of one identity, oldest first. */
+  private List<ConsumerRecord<byte[], byte[]>> recordsOf(String identity) {
     List<ConsumerRecord<byte[], byte[]>> all = new ArrayList<>();
     try (WebhookLog log = new WebhookLog(installation.load().kafka())) {
       log.read(log.now(), all::add, progress -> {});
     }
     return all.stream()
         .filter(record -> record.key() != null)
-        .filter(record -> new String(record.key(), UTF_8).equals("acme:github:" + id))
+        .filter(record -> new String(record.key(), UTF_8).equals(identity))
         .sorted(Comparator.comparingLong(ConsumerRecord::timestamp))
         .toList();
   }

@@ -30,10 +30,10 @@ import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
 /**
- * Writes rejected events to Kafka again, under their original identity or under a new one from
- * {@link ConflictResolver}. It bypasses the gateway, which would treat them as duplicates. A reject
- * is marked as replayed only after Kafka's acknowledgement, so a killed replay causes at most
- * duplicates, which the job drops.
+ * Writes rejected events to Kafka again, under their original identity or as {@link
+ * CustomEventRewriter} has changed them. It bypasses the gateway, which would treat them as
+ * duplicates. A reject is marked as replayed only after Kafka's acknowledgement, so a killed replay
+ * causes at most duplicates, which the job drops.
  *
  * <p>The job may reject an event again. So if the job is running, the replay also waits until the
  * event has a row in ClickHouse before it marks the reject.
@@ -53,11 +53,11 @@ public final class Replay implements AutoCloseable {
    */
   public record Result(String id, boolean replayed, String text) {}
 
-  /** A reject, and the identity under which it was sent. */
-  private record Sent(RejectRow reject, String identity) {}
+  /** A reject, and the identity and hash with which it was sent. */
+  private record Sent(RejectRow reject, String identity, String contentHash) {}
 
   private final RejectTable table;
-  private final ConflictResolver conflicts;
+  private final CustomEventRewriter customEvents;
   private final boolean jobRuns;
   private final String topic;
   private final WebhookLog log;
@@ -75,7 +75,7 @@ public final class Replay implements AutoCloseable {
   /**
    * Opens the Kafka clients. The {@link RejectTable} must use a ClickHouse client that may write.
    *
-   * @param organisations loads an organisation's settings; called only to replay a conflict from a
+   * @param organisations loads an organisation's settings; called only to replay an event of a
    *     custom source
    */
   public Replay(
@@ -83,7 +83,7 @@ public final class Replay implements AutoCloseable {
       RejectTable table,
       boolean jobRuns,
       Function<String, OrganisationConfig> organisations) {
-    this.conflicts = new ConflictResolver(table, organisations);
+    this.customEvents = new CustomEventRewriter(table, organisations);
     this.table = table;
     this.jobRuns = jobRuns;
     this.topic = kafka.topic();
@@ -166,7 +166,7 @@ public final class Replay implements AutoCloseable {
     Map.copyOf(pending)
         .forEach(
             (newId, sent) -> {
-              if (sent.reject().contentHash().equals(counted.get(sent.identity()))) {
+              if (sent.contentHash().equals(counted.get(sent.identity()))) {
                 pending.remove(newId);
                 succeed(
                     sent.reject(),
@@ -194,8 +194,8 @@ public final class Replay implements AutoCloseable {
       return;
     }
     boolean isConflict = reject.has(RejectReason.IDENTITY_CONFLICT);
-    boolean needsNewIdentity = isConflict && CustomSources.isCustom(reject.source());
-    if (!needsNewIdentity && (isConflict || counted.containsKey(reject.identity()))) {
+    boolean isCustom = CustomSources.isCustom(reject.source());
+    if (!isCustom && (isConflict || counted.containsKey(reject.identity()))) {
       throw new ReplayRecordFactory.NotReplayableException(
           "another body counts under this identity; drop it");
     }
@@ -210,7 +210,7 @@ public final class Replay implements AutoCloseable {
           "only the job can tell whether it fits its columns now; replay it while the job runs");
     }
     Optional<WireRecord> original = RejectedRecordFinder.find(log, reject);
-    if (needsNewIdentity && original.isEmpty()) {
+    if (isConflict && original.isEmpty()) {
       throw new ReplayRecordFactory.NotReplayableException(
           "Kafka no longer has the record; correct 'id', and have the sender redeliver it");
     }
@@ -218,16 +218,16 @@ public final class Replay implements AutoCloseable {
         original.isPresent()
             ? ReplayRecordFactory.ofRecord(original.get(), Instant.now())
             : ReplayRecordFactory.ofRow(reject, table.payload(reject), Instant.now());
-    if (needsNewIdentity) {
-      sendUnlessCounted(reject, conflicts.resolve(record), results);
+    if (isCustom) {
+      sendUnlessCounted(reject, customEvents.rewrite(record, isConflict), results);
     } else {
       send(reject, record, results);
     }
   }
 
   /**
-   * Sends a record under its new identity, unless an event with that identity is already stored.
-   * The sender or an earlier, killed replay may have sent it.
+   * Sends a rewritten record, unless an event with its identity is already stored. The sender or an
+   * earlier, killed replay may have sent it.
    */
   private void sendUnlessCounted(RejectRow reject, WebhookRecord record, Consumer<Result> results)
       throws ReplayRecordFactory.NotReplayableException, InterruptedException {
@@ -249,7 +249,7 @@ public final class Replay implements AutoCloseable {
       var sent = producer.send(kafkaRecord(record)).get();
       String newId = sent.partition() + "/" + sent.offset();
       if (jobRuns) {
-        pending.put(newId, new Sent(reject, record.identity().toString()));
+        pending.put(newId, new Sent(reject, record.identity().toString(), record.contentHash()));
       } else {
         succeed(reject, "sent %s as %s".formatted(record.identity(), newId), results);
       }
