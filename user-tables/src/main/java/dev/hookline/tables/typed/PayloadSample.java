@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.provider.json.PayloadPath;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -88,7 +89,7 @@ final class PayloadSample {
 
   private void addValue(Event event, String path, List<String> keys, JsonNode value) {
     boolean hasRoom = fields.size() < MAX_FIELDS || fields.containsKey(path);
-    if (!hasRoom || path.length() > PayloadSql.MAX_PATH_LENGTH) {
+    if (!hasRoom || path.length() > PayloadPath.MAX_LENGTH) {
       isIncomplete = true;
       return;
     }

@@ -2,27 +2,23 @@ package dev.hookline.tables.typed;
 
 import dev.hookline.clients.clickhouse.Literals;
 import dev.hookline.config.SettingException;
+import dev.hookline.provider.json.PayloadPath;
+import dev.hookline.provider.json.PayloadPath.Step;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.StringJoiner;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** The SQL that reads a typed column's value from the {@code payload} column. */
 final class PayloadSql {
-  static final int MAX_PATH_LENGTH = 500;
-
   /**
    * Each column converts each element, so one longer array could hold up its table for a minute.
    */
   private static final int MAX_ELEMENTS = 10_000;
-
-  /** An index or * in brackets, a quoted key in brackets, or a plain key. */
-  private static final Pattern STEP =
-      Pattern.compile("\\[(\\d+|\\*)]|\\[\"[^\"]+\"]|(^|(?<!^)\\.)[^.\\[\\]]+");
 
   /** Group 1 is an escape to keep. Without it, the match is half a surrogate pair. */
   private static final String LONE_SURROGATE =
@@ -57,8 +53,6 @@ final class PayloadSql {
   private static final String ELEMENT_OR_MEMBER =
       "arrayMap(j -> if(startsWith(j, '['), JSONExtractRaw(j, %s), JSONExtractRaw(j, '%s')), [JSONExtractRaw(%s)])[1]";
 
-  private static final Pattern WILDCARD = Pattern.compile("\\.?\\*|\\[\\*]");
-
   private PayloadSql() {}
 
   /**
@@ -86,8 +80,8 @@ final class PayloadSql {
   private static String arrayOf(TypedColumn column) {
     Map<String, List<String>> textsByArray = new LinkedHashMap<>();
     for (String path : column.paths()) {
-      List<String> steps = steps(path);
-      int wildcard = steps.indexOf(wildcards(path).get(0));
+      List<Step> steps = steps(path);
+      int wildcard = stepsBeforeWildcard(path).size();
       String array =
           "arrayResize(%s, if(length(%1$s) > %d, 0, length(%1$s)))"
               .formatted(elementsAt(path), MAX_ELEMENTS);
@@ -108,12 +102,11 @@ final class PayloadSql {
   }
 
   private static String elementsAt(String path) {
-    return "JSONExtractArrayRaw(%s)".formatted(argumentsBeforeWildcard(path));
+    return "JSONExtractArrayRaw(%s)".formatted(arguments("json", stepsBeforeWildcard(path)));
   }
 
-  private static String argumentsBeforeWildcard(String path) {
-    return arguments(
-        "json", steps(path).stream().takeWhile(WILDCARD.asMatchPredicate().negate()).toList());
+  private static List<Step> stepsBeforeWildcard(String path) {
+    return steps(path).stream().takeWhile(step -> !step.isWildcard()).toList();
   }
 
   /**
@@ -125,8 +118,8 @@ final class PayloadSql {
         .filter(PayloadSql::isArray)
         .map(
             path ->
-                "match(JSONExtractRaw(%s), '^([-0-9tf]|\"[^\"]|[{][^}])')"
-                    .formatted(argumentsBeforeWildcard(path)))
+                "match(%s, '^([-0-9tf]|\"[^\"]|[{][^}])')"
+                    .formatted(rawAt(stepsBeforeWildcard(path))))
         .collect(Collectors.joining(" OR "));
   }
 
@@ -140,11 +133,30 @@ final class PayloadSql {
         .collect(Collectors.joining("", "isValidJSON(json)", ""));
   }
 
-  /** Returns an SQL condition for a payload that has a column's path or array, even as a null. */
+  /**
+   * Returns an SQL condition for a partial update that sets or clears a column. It has the column's
+   * path or array, even as a null, or else a null parent, or an array that ends before the index.
+   */
   static String hasPath(TypedColumn column) {
-    return column.paths().stream()
-        .map(path -> "JSONExtractRaw(%s) != ''".formatted(argumentsBeforeWildcard(path)))
-        .collect(Collectors.joining(" OR "));
+    Set<String> conditions = new LinkedHashSet<>();
+    for (String path : column.paths()) {
+      List<Step> steps = stepsBeforeWildcard(path);
+      conditions.add(rawAt(steps) + " != ''");
+      for (int i = 1; i < steps.size(); i++) {
+        String parent = rawAt(steps.subList(0, i));
+        conditions.add(parent + " = 'null'");
+        if (isIndex(steps.get(i))) {
+          conditions.add(
+              "(startsWith(%s, '[') AND %s = '')"
+                  .formatted(parent, rawAt(steps.subList(0, i + 1))));
+        }
+      }
+    }
+    return String.join(" OR ", conditions);
+  }
+
+  private static String rawAt(List<Step> steps) {
+    return "JSONExtractRaw(%s)".formatted(arguments("json", steps));
   }
 
   private static String firstValue(TypedColumn column, List<String> texts) {
@@ -157,51 +169,39 @@ final class PayloadSql {
   }
 
   /** Returns the value at a path as a text, or NULL. An object or array stays JSON. */
-  private static String textAt(String json, List<String> steps) {
+  private static String textAt(String json, List<Step> steps) {
     return "JSONExtract(%s, 'Nullable(String)')".formatted(arguments(json, steps));
   }
 
-  private static String arguments(String json, List<String> steps) {
+  private static String arguments(String json, List<Step> steps) {
     String arguments = json;
-    for (String step : steps) {
-      String key = step.replaceAll("^\\.|^\\[\"?|\"?]$", "");
+    for (Step step : steps) {
+      String key = step.key();
       arguments =
-          key.matches("\\d{1,6}")
+          isIndex(step)
               ? ELEMENT_OR_MEMBER.formatted(Integer.parseInt(key) + 1, key, arguments)
               : arguments + ", " + Literals.of(key);
     }
     return arguments;
   }
 
-  private static List<String> steps(String path) {
-    return STEP.matcher(path).results().map(MatchResult::group).toList();
+  private static boolean isIndex(Step step) {
+    return step.key().matches("\\d{1,6}");
   }
 
-  private static List<String> wildcards(String path) {
-    return steps(path).stream().filter(WILDCARD.asMatchPredicate()).toList();
+  private static List<Step> steps(String path) {
+    return PayloadPath.parse("path", path).steps();
   }
 
   static boolean isArray(String path) {
-    return !wildcards(path).isEmpty();
+    return steps(path).stream().anyMatch(Step::isWildcard);
   }
 
   static void requirePath(String path) {
-    if (path.length() > MAX_PATH_LENGTH
-        || path.startsWith("$.")
-        || !STEP.matcher(path).replaceAll("").isEmpty()) {
-      throw new SettingException(
-          "path",
-          "must be keys between dots, in at most %d characters, such as data.id, lines.*.amount or tags[\"a.b\"]"
-              .formatted(MAX_PATH_LENGTH));
-    }
-    if (wildcards(path).size() > 1) {
+    if (steps(path).stream().filter(Step::isWildcard).count() > 1) {
       throw new SettingException(
           "path",
           "may have only one *; end the path before the second, and read that array as a String");
-    }
-    if (steps(path).stream().anyMatch(step -> !step.startsWith("[") && step.contains("|"))) {
-      throw new SettingException(
-          "path", "has a |; list several paths as [a, b], or write a key with | as [\"a|b\"]");
     }
   }
 }

@@ -302,6 +302,10 @@ final class TypedRowWriter {
       names.add(column.storedName());
       String value = PayloadSql.valueOf(column, "text_" + column.storedName(), texts);
       values.add("CAST(%s AS %s)".formatted(value, column.storedType()));
+      if (table.state().partial()) {
+        names.add(column.presenceName());
+        values.add("toBool(%s)".formatted(PayloadSql.hasPath(column)));
+      }
     }
     Sql query =
         forBatch(WRONG_VALUES, batch)

@@ -39,14 +39,19 @@ final class TypedTableChange {
     matches = ColumnMatcher.match(stored, wanted.columns());
   }
 
-  /** Returns the new definition. It has a new revision only if the payloads must be read again. */
-  TypedTable result() {
+  /**
+   * Returns the new definition. It has a new revision only if the payloads must be read again.
+   *
+   * @param hasStaleRows whether they must be read again even if the file is the same
+   */
+  TypedTable result(boolean hasStaleRows) {
     Set<String> names = new HashSet<>(stored.stream().map(TypedColumn::storedName).toList());
     List<TypedColumn> columns = new ArrayList<>();
     boolean hasSameRows =
         old.sources().containsAll(wanted.sources())
             && Set.copyOf(old.types()).equals(Set.copyOf(wanted.types()))
-            && !becomesPartial();
+            && !becomesPartial()
+            && !hasStaleRows;
     for (TypedColumn column : wanted.columns()) {
       TypedColumn match = matches.get(column);
       hasSameRows &= match != null && match.readsLike(column);

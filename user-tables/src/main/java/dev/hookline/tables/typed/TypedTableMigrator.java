@@ -48,6 +48,12 @@ public final class TypedTableMigrator {
   private static final String INDEX_KEY =
       "ALTER TABLE %s ADD INDEX IF NOT EXISTS %s %s TYPE bloom_filter(0.001) GRANULARITY 1, MATERIALIZE INDEX %2$s";
 
+  /**
+   * Marks a partial table whose revision is newer than 0.6.0, which ignored null parents. It is the
+   * comment of a column, because 0.6.0 could not read a definition with another field.
+   */
+  private static final String NULL_PARENTS = "null parents clear values";
+
   private final ClickHouseClient client;
   private final String cluster;
   private final Consumer<String> report;
@@ -100,6 +106,11 @@ public final class TypedTableMigrator {
                 () ->
                     HooklineException.error(
                         stored(wanted) + " exists, and is no typed table; rename the file"));
+    if (ignoresNullParents(table)) {
+      execute(
+          "ALTER TABLE %s COMMENT COLUMN readable %s"
+              .formatted(stored(table), Literals.of(NULL_PARENTS)));
+    }
     if (!views.isInstalled(table, path.toString())) {
       indexKey(table);
       views.install(table, path.toString());
@@ -147,6 +158,13 @@ public final class TypedTableMigrator {
     }
   }
 
+  private boolean ignoresNullParents(TypedTable table) {
+    String comment =
+        "SELECT comment FROM system.columns WHERE database = currentDatabase() AND table = {name:String} AND name = 'readable'";
+    return table.state().partial()
+        && !client.strings(Sql.of(comment).bind("name", table.storedName())).contains(NULL_PARENTS);
+  }
+
   private void create(TypedTable table) {
     execute(
         CREATE_TABLE.formatted(
@@ -156,7 +174,7 @@ public final class TypedTableMigrator {
   private void change(TypedTable old, TypedTable wanted) {
     TypedTableChange change = new TypedTableChange(client.withTimeout(PAGE_TIMEOUT), old, wanted);
     change.requireNoLoss();
-    TypedTable table = change.result();
+    TypedTable table = change.result(ignoresNullParents(wanted));
     for (TypedColumn column : change.removedColumns()) {
       report.accept(
           "hid the column %s %s, which %s.yaml no longer has; to delete it: %s"

@@ -5,12 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.standalone.servers.ServerType;
+import dev.hookline.tables.TableComparison;
 import dev.hookline.tables.TableUpdater;
 import dev.hookline.tables.typed.OrdersTable;
+import dev.hookline.tables.typed.TypedTableAuditor;
+import dev.hookline.tables.typed.TypedTables;
 import dev.hookline.testsupport.junit.ServersExtension;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -80,6 +85,57 @@ class StoredStateIT {
     assertState("NULL [6]");
     store("7", "set", 7, "'tags': []");
     assertState("NULL []");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          a.b.c       | {'b': {'c': 'x'}} | {}         | null
+          a.b.c       | {'b': {'c': 'x'}} | {'b': {}}  | {'b': null}
+          a["b.c"].d  | {'b.c': {'d': 'x'}} | {'b': null} | {'b.c': null}
+          a.0.c       | [{'c': 'x'}]      | [{}]       | [null]
+          a[1].c      | [0, {'c': 'x'}]   | 'null'     | []
+          """)
+  void aNullParentClearsWhatIsUnderIt(String path, String set, String keeps, String clears)
+      throws IOException {
+    follow(
+        FILE.replace("path: plan", "path: '" + path + "'").replace("tags.*", "t.l.*")
+            + "partial: true");
+    store("1", "set", 1, "'t': {'l': [1]}, 'a': " + set);
+    store("2", "set", 2, "'a': " + keeps);
+    assertState("x [1]");
+    store("3", "set", 3, "'t': null, 'a': " + clears);
+    store("4", "set", 4, "'other': null");
+    assertState("NULL []");
+  }
+
+  @Test
+  void aPartialTableThatIgnoredNullParentsIsReadAgainOnce() throws IOException {
+    String file = FILE.replace("path: plan", "path: plan.name") + "partial: true";
+    store("1", "set", 1, "'plan': {'name': 'pro'}");
+    store("2", "set", 2, "'plan': null");
+    shop.apply(file);
+    // This is the table as 0.6.0 wrote it.
+    shop.run("ALTER TABLE typed_orders COMMENT COLUMN readable ''");
+    shop.run(
+        "ALTER TABLE typed_orders UPDATE has_string_plan = false WHERE event_id = '2' SETTINGS mutations_sync = 2");
+    assertThat(wrongValues()).hasSize(1);
+
+    follow(file);
+
+    assertState("NULL []");
+    assertThat(wrongValues()).isEmpty();
+    assertThat(shop.apply(file)).doesNotContain("changed");
+  }
+
+  private List<String> wrongValues() {
+    var scope = new TableComparison.Scope(Instant.now(), Optional.empty(), List.of());
+    return new TypedTableAuditor(shop.writer(), TypedTables.list(shop.writer()).get(0), scope)
+        .compareValues()
+        .examples();
   }
 
   @Test
