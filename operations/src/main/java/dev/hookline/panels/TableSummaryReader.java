@@ -98,7 +98,7 @@ public final class TableSummaryReader {
    * contain only an id, so their NULLs would obscure the ones that matter.
    */
   private static String hasState(TypedTable table) {
-    return "NOT has(%s, event_type)".formatted(Literals.of(table.state().deletedBy()));
+    return "NOT (" + table.deletionCondition() + ")";
   }
 
   private static String nullCounts(TypedTable table) {

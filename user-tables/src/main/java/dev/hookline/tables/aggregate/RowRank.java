@@ -1,6 +1,5 @@
 package dev.hookline.tables.aggregate;
 
-import dev.hookline.clients.clickhouse.Literals;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.provider.EventTimeSource;
 import dev.hookline.tables.typed.TypedColumn;
@@ -21,7 +20,7 @@ final class RowRank {
       """
       SELECT *, ${outlives_deletions} AS _is_alive, ${deletes} OR NOT _is_alive AS _clears,
           ${time} * 2 + _clears AS _time,
-          bitShiftLeft(toUInt128(_time * 65536 + indexOf(${type_order}, event_type)), 60)
+          bitShiftLeft(toUInt128(_time * 65536 + ${type_position}), 60)
               + toUInt64(toUnixTimestamp64Milli(received_at)) * 65536 + batch_position AS _order
       FROM (SELECT * FROM ${table} FINAL ${selection} AND ${types} AND ${has_key}) AS _rows ${deletions}""";
 
@@ -187,8 +186,8 @@ final class RowRank {
         .with("row_key", table.rowKey())
         .with("key", String.join(", ", key()))
         .with("has_key", String.join(" IS NOT NULL AND ", key()) + " IS NOT NULL")
-        .with("deletes", "event_type IN " + Literals.of(table.state().deletedBy()))
-        .with("type_order", Literals.of(table.types()))
+        .with("deletes", table.deletionCondition())
+        .with("type_position", table.typePosition())
         .with("types", table.typeCondition());
   }
 

@@ -3,6 +3,7 @@ package dev.hookline.tables.typed;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.provider.custom.CustomSources;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,10 +24,8 @@ public record DraftScope(
       SELECT event_type FROM normalized_events WHERE source = {source:String} AND NOT payload.null
       GROUP BY event_type ORDER BY count() DESC, min(event_time), event_type LIMIT 1000""";
 
-  private static final String ANY_EVENT =
-      """
-      SELECT org FROM normalized_events
-      WHERE source = {source:String} AND event_type IN {types:Array(String)} LIMIT 1""";
+  private static final String IN_SCOPE =
+      "source = {source:String} AND hasAny({types:Array(String)}, [event_type, event_type || '.' || action])";
 
   private static final int MAX_LISTED_OBJECTS = 30;
 
@@ -41,10 +40,24 @@ public record DraftScope(
     Map<String, List<String>> objects = EventTypeGrouper.group(source, stored);
     List<String> types =
         object
+            .map(name -> objects.containsKey(name) ? name : nameByType(objects, name))
             .or(() -> objects.keySet().stream().findFirst())
             .map(objects::remove)
             .orElse(List.of());
     return new DraftScope(source, types, true, List.copyOf(objects.keySet()));
+  }
+
+  /** Lets {@code issues} and {@code jira:issue} stand for the object that has such event types. */
+  private static String nameByType(Map<String, List<String>> objects, String name) {
+    return objects.entrySet().stream()
+        .filter(
+            object ->
+                object.getValue().stream()
+                    .map(EventTypeGrouper::withoutVerb)
+                    .anyMatch(name::equals))
+        .map(Map.Entry::getKey)
+        .findFirst()
+        .orElse(name);
   }
 
   /** Selects exactly these types. */
@@ -57,8 +70,37 @@ public record DraftScope(
 
   /** Returns whether an event of these types is stored. */
   public boolean hasEvents(ClickHouseClient auditor) {
-    Sql anyEvent = Sql.of(ANY_EVENT).bind("source", source).bind("types", types);
-    return !auditor.strings(anyEvent).isEmpty();
+    Sql anyEvent = Sql.of("SELECT org FROM normalized_events WHERE ${in_scope} LIMIT 1");
+    return !auditor.strings(anyEvent.with("in_scope", condition())).isEmpty();
+  }
+
+  /** Returns the SQL condition for the events. */
+  Sql condition() {
+    return Sql.of(IN_SCOPE).bind("source", source).bind("types", types);
+  }
+
+  boolean isBuiltIn() {
+    return !CustomSources.isCustom(source);
+  }
+
+  Optional<BuiltInObject> builtInObject() {
+    return BuiltInObject.find(source, types);
+  }
+
+  /** Returns the entries of the file's {@code types}. */
+  private List<String> orderedTypes() {
+    return builtInObject().map(object -> object.order(types)).orElse(types);
+  }
+
+  /** Returns the entries of the file's {@code deletedBy}. */
+  List<String> deletions() {
+    return orderedTypes().stream()
+        .filter(
+            type ->
+                builtInObject()
+                    .map(object -> object.deletedBy().contains(type))
+                    .orElseGet(() -> EventTypeGrouper.isDeletion(type)))
+        .toList();
   }
 
   /** Returns the file's lines that select the events. */
@@ -69,11 +111,11 @@ public record DraftScope(
             : "# The source also has other objects. Draft each with --object: %s\n"
                 .formatted(listOtherObjects());
     String advice =
-        EventTypeGrouper.isShipped(source, types)
+        EventTypeGrouper.isShipped(source, types) || builtInObject().isPresent()
             ? ""
             : "# Other types get no row, so add any that are missing, in the order in which they happen.\n";
     return "%ssource: %s\n%stypes: %s"
-        .formatted(others, source, advice, types.stream().map(YamlText::quote).toList());
+        .formatted(others, source, advice, YamlText.list(orderedTypes()));
   }
 
   HooklineException noPayloadError() {

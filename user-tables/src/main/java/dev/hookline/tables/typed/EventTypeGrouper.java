@@ -1,10 +1,6 @@
 package dev.hookline.tables.typed;
 
 import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -13,10 +9,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/** Groups event types by the object that they describe, from object-types.yaml or their names. */
+/**
+ * Groups event types by the object that they describe, from what is shipped or from their names.
+ */
 final class EventTypeGrouper {
 
-  private static final Map<String, Map<String, List<String>>> SHIPPED = readShipped();
+  private static final Map<String, Map<String, List<String>>> SHIPPED =
+      YamlText.readResource("object-types.yaml", new TypeReference<>() {});
 
   /** The verb at the end of {@code order.paid}, {@code orders/create} or {@code OrderShipped}. */
   private static final Pattern ACTION =
@@ -31,13 +30,14 @@ final class EventTypeGrouper {
    * order, except that creations and updates come first, and deletions last.
    */
   static Map<String, List<String>> group(String source, List<String> types) {
-    Map<String, List<String>> shipped = SHIPPED.getOrDefault(source, Map.of());
+    Map<String, List<String>> shipped = new LinkedHashMap<>(SHIPPED.getOrDefault(source, Map.of()));
+    BuiltInObject.of(source).forEach((name, object) -> shipped.put(name, object.eventTypes()));
     Map<String, List<String>> objects = new LinkedHashMap<>(shipped);
     objects.values().removeIf(all -> Collections.disjoint(all, types));
     List<String> others = new ArrayList<>(types);
     objects.values().forEach(others::removeAll);
 
-    List<String> subjects = others.stream().map(EventTypeGrouper::withoutAction).toList();
+    List<String> subjects = others.stream().map(EventTypeGrouper::withoutVerb).toList();
     Map<String, List<String>> guessed = new LinkedHashMap<>();
     for (String type : others) {
       String name = guessObject(type, subjects);
@@ -67,11 +67,11 @@ final class EventTypeGrouper {
   private static String guessObject(String type, List<String> subjects) {
     String parent = type.replaceFirst("[./:][a-z_]+$", "");
     boolean isOwnObject = endsWith(type, "created?") || isDeletion(type);
-    String name = subjects.contains(parent) && !isOwnObject ? parent : withoutAction(type);
+    String name = subjects.contains(parent) && !isOwnObject ? parent : withoutVerb(type);
     return name.isEmpty() ? "unnamed" : name;
   }
 
-  private static String withoutAction(String type) {
+  static String withoutVerb(String type) {
     return ACTION.matcher(type).replaceFirst("");
   }
 
@@ -86,13 +86,5 @@ final class EventTypeGrouper {
 
   private static boolean endsWith(String type, String verbs) {
     return SampledField.toSnakeCase(type).matches("(.*_)?(" + verbs + ")(_v\\d+)?");
-  }
-
-  private static Map<String, Map<String, List<String>>> readShipped() {
-    try (InputStream in = EventTypeGrouper.class.getResourceAsStream("object-types.yaml")) {
-      return new YAMLMapper().readValue(in, new TypeReference<>() {});
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 }

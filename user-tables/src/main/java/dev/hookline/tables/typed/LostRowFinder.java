@@ -33,7 +33,8 @@ public final class LostRowFinder {
       """
       ((payload_expired OR erased) AND payload.null AND NOT match(event_type || ' ' || event_id, {placeholder:String})
           AND has({filled_sources:Array(String)}, source)
-          AND (empty({filled_types:Array(String)}) OR has({filled_types:Array(String)}, event_type)))""";
+          AND (empty({filled_types:Array(String)})
+              OR hasAny({filled_types:Array(String)}, [event_type, event_type || '.' || action])))""";
 
   private static final String COUNT =
       """

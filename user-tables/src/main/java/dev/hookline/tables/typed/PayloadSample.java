@@ -26,7 +26,7 @@ final class PayloadSample {
       SELECT event_id, event_type, toValidUTF8(ifNull(payload, '')) AS json FROM normalized_events
       PREWHERE (org, source, event_type, payload_time, event_id) IN (
           SELECT org, source, event_type, payload_time, event_id FROM normalized_events
-          WHERE source = {source:String} AND NOT payload.null AND event_type IN {types:Array(String)}
+          WHERE ${in_scope} AND NOT payload.null
           ORDER BY received_at DESC LIMIT 1000)
       LIMIT 1000 SETTINGS max_threads = 1, max_block_size = 64""";
 
@@ -45,11 +45,10 @@ final class PayloadSample {
 
   private PayloadSample() {}
 
-  /** Reads up to 1,000 payloads of these event types. */
-  static PayloadSample read(ClickHouseClient auditor, String source, List<String> types) {
+  /** Reads up to 1,000 payloads of these events. */
+  static PayloadSample read(ClickHouseClient auditor, DraftScope scope) {
     PayloadSample sample = new PayloadSample();
-    auditor.forEach(
-        Sql.of(LATEST).bind("source", source).bind("types", types), Event.class, sample::add);
+    auditor.forEach(Sql.of(LATEST).with("in_scope", scope.condition()), Event.class, sample::add);
     return sample;
   }
 

@@ -28,7 +28,8 @@ final class PersonalDataDetector {
   private static final Pattern NAME = Pattern.compile("names?\\d*(_|$)");
   private static final Pattern NAME_OF_A_THING =
       Pattern.compile(
-          "(^|_)(lines?|items?|products?|plans?|prices?|variants?|library|os|browser|campaign)(_data)?_name$");
+          "(^|_)(lines?|items?|products?|plans?|prices?|variants?|library|os|browser|campaign"
+              + "|status|priority|repository(_full)?|project|labels?|tag|workflow|environment)(_data)?_name$");
 
   /** A mail address, an IPv4 or IPv6 address, or an international phone number. */
   private static final Pattern PERSONAL_VALUE =

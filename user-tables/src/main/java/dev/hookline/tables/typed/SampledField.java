@@ -15,6 +15,8 @@ final class SampledField {
       Pattern.compile("(^|_)(lines?|items?|products?|plans?|prices?|variants?)(_|$)");
   private static final Pattern KEPT_KEY =
       Pattern.compile("(.*_)?(ids?|uuid|sku|currency|currency_code|status|state|type|kind)");
+  private static final Pattern FREE_TEXT_KEY =
+      Pattern.compile("(.*_)?(title|body|description|message|summary|content|diff|variables)");
 
   /** The ids that Stripe and others put into fields such as {@code customer}. */
   private static final Pattern PREFIXED_ID =
@@ -105,10 +107,17 @@ final class SampledField {
   /** Returns whether it could be the key of a table, which shows it to every analyst. */
   boolean isObjectId() {
     return path.matches("(?i)(.*\\.)?id")
-        && kinds.equals(Set.of(ValueKind.TEXT))
+        && values > 0
+        && Set.of(ValueKind.TEXT, ValueKind.ID, ValueKind.INTEGER).containsAll(kinds)
         && !isArray()
         && !isEventId()
         && !hasPersonalValue;
+  }
+
+  /** Returns whether people write it, in a built-in sender such as GitLab. */
+  boolean isFreeText() {
+    return ValueKind.columnType(kinds).equals("String")
+        && keys.stream().anyMatch(FREE_TEXT_KEY.asMatchPredicate());
   }
 
   /** A field that is sometimes an object counts too, because its column would have all members. */

@@ -25,6 +25,9 @@ import java.util.StringJoiner;
  * reason.
  */
 final class TypedRowWriter {
+  /** Copied from the event. A table from an older backup lacks them until the next migration. */
+  static final List<String> LATER_COLUMNS = List.of("batch_position", "action");
+
   /** Bounds the time of a comparison, and the memory for its ids. */
   private static final int PAGE_ROWS = 100_000;
 
@@ -159,9 +162,7 @@ final class TypedRowWriter {
   private final ClickHouseClient writer;
   private final TypedTable table;
   private final List<TypedColumn> columns;
-
-  /** A table from a backup of 0.5.0 lacks this column until the next migration. */
-  private final boolean hasBatchPosition;
+  private final List<String> laterColumns;
 
   /** Likewise for a backup of 0.6.0. */
   private final boolean hasUnfit;
@@ -171,7 +172,7 @@ final class TypedRowWriter {
     this.table = table;
     // The user may drop a column that the file no longer has.
     List<String> stored = TypedTables.storedColumns(writer, table);
-    this.hasBatchPosition = stored.contains("batch_position");
+    this.laterColumns = LATER_COLUMNS.stream().filter(stored::contains).toList();
     this.hasUnfit = stored.contains("unfit");
     this.columns =
         table.columns().stream()
@@ -250,10 +251,8 @@ final class TypedRowWriter {
         values.add(PayloadSql.hasPath(columns.get(i)) + " AS present" + i);
       }
     }
-    if (hasBatchPosition) {
-      names.add("batch_position");
-      values.add("batch_position");
-    }
+    laterColumns.forEach(names::add);
+    laterColumns.forEach(values::add);
     if (hasUnfit) {
       names.add("unfit");
     }

@@ -2,10 +2,12 @@ package dev.hookline.tables.typed;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.hookline.clients.clickhouse.Literals;
 import dev.hookline.contract.ContentHash;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 /**
  * The definition of a typed table. It is stored as the table's comment, so the worker needs no
@@ -16,6 +18,8 @@ import java.util.Objects;
  *     that column is in the sorting key, and the rows of 0.4.0 do not name their source
  * @param sources the sources whose events get a row
  * @param types the event types that get a row; empty for all
+ * @param byAction whether a type with a dot names an action, as in {@code issues.closed}. It is
+ *     stored only if true, so that the definitions of 0.6.0 keep their checksums
  * @param revision when the values of the rows last changed, in epoch milliseconds. A row of a later
  *     revision replaces a row of an earlier revision
  */
@@ -24,6 +28,7 @@ public record TypedTable(
     String source,
     List<String> sources,
     List<String> types,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean byAction,
     List<TypedColumn> columns,
     StateRule state,
     long revision) {
@@ -70,9 +75,54 @@ public record TypedTable(
     return columns.stream().filter(column -> !column.removed()).toList();
   }
 
-  /** Returns the SQL condition for the table's event types. */
+  /** Returns the SQL condition for the table's event types, on its rows or on the events. */
   public String typeCondition() {
-    return types.isEmpty() ? "true" : "event_type IN " + Literals.of(types);
+    return typeCondition("action");
+  }
+
+  /** Takes SQL for the event's action, for a query in which the file's columns have their names. */
+  String typeCondition(String action) {
+    return types.isEmpty() ? "true" : isAnyOf(types, action);
+  }
+
+  /** Returns the SQL condition for the rows that delete their object. */
+  public String deletionCondition() {
+    return isAnyOf(state.deletedBy(), "action");
+  }
+
+  /** Returns SQL for a row's position in {@link #types}. The entry for its action counts first. */
+  public String typePosition() {
+    return "indexOf(%s, %s)".formatted(Literals.of(types), entryIn(types, "action"));
+  }
+
+  /** Returns the event types of which the definition names an action. */
+  List<String> typesWithActions() {
+    return Stream.concat(types.stream(), state.deletedBy().stream())
+        .filter(type -> byAction && type.contains("."))
+        .map(TypedTable::withoutAction)
+        .toList();
+  }
+
+  /** Returns {@code issues} for {@code issues.closed}. */
+  static String withoutAction(String type) {
+    return type.split("\\.", 2)[0];
+  }
+
+  /** With actions, the first comparison is there only because it can use the primary key. */
+  private String isAnyOf(List<String> entries, String action) {
+    String isListed = entryIn(entries, action) + " IN " + Literals.of(entries);
+    List<String> eventTypes = Stream.concat(entries.stream(), typesWithActions().stream()).toList();
+    return byAction
+        ? "(event_type IN %s AND %s)".formatted(Literals.of(eventTypes), isListed)
+        : isListed;
+  }
+
+  /** Returns SQL for the type with its action if that is an entry, or else for the type alone. */
+  private String entryIn(List<String> entries, String action) {
+    return byAction
+        ? "if(concat(event_type, '.', %s) IN %s, concat(event_type, '.', %1$s), event_type)"
+            .formatted(action, Literals.of(entries))
+        : "event_type";
   }
 
   /** Returns the SQL condition for the table's sources, on {@code normalized_events}. */
@@ -116,6 +166,6 @@ public record TypedTable(
   }
 
   TypedTable withTypes(List<String> newTypes) {
-    return new TypedTable(name, source, sources, newTypes, columns, state, revision);
+    return new TypedTable(name, source, sources, newTypes, byAction, columns, state, revision);
   }
 }

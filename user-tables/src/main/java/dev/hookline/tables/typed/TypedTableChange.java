@@ -21,6 +21,12 @@ final class TypedTableChange {
       SELECT sum(${values}) FROM ${table} FINAL WHERE ${values} > 0 AND ${kept} = 0 AND sipHash64(${row_key}) NOT IN (
           SELECT sipHash64(${event_key}) FROM normalized_events WHERE ${sources} AND NOT payload.null)""";
 
+  private static final String ROWS_WITHOUT_ACTION =
+      """
+      SELECT count() FROM ${table} FINAL WHERE action = '' AND sipHash64(${row_key}) IN (
+          SELECT sipHash64(${event_key}) FROM normalized_events
+          WHERE ${sources} AND event_type IN {types:Array(String)} AND action != '' AND payload.null)""";
+
   private final ClickHouseClient client;
   private final TypedTable old;
   private final TypedTable wanted;
@@ -50,6 +56,7 @@ final class TypedTableChange {
     boolean hasSameRows =
         old.sources().containsAll(wanted.sources())
             && Set.copyOf(old.types()).equals(Set.copyOf(wanted.types()))
+            && old.byAction() == wanted.byAction()
             && !becomesPartial()
             && !hasStaleRows;
     for (TypedColumn column : wanted.columns()) {
@@ -68,6 +75,7 @@ final class TypedTableChange {
         old.source(),
         wanted.sources(),
         wanted.types(),
+        wanted.byAction(),
         columns,
         wanted.state(),
         hasSameRows ? old.revision() : Math.max(old.revision() + 1, wanted.revision()));
@@ -108,6 +116,27 @@ final class TypedTableChange {
     }
     if (becomesPartial()) {
       requirePayloadsOfNulls();
+    }
+    if (!old.typesWithActions().containsAll(wanted.typesWithActions())) {
+      requireActions();
+    }
+  }
+
+  /** The rows of 0.6.0 have no action, and only a row that has a payload is written again. */
+  private void requireActions() {
+    long rows =
+        client.one(
+            Sql.of(ROWS_WITHOUT_ACTION)
+                .with("table", old.storedName())
+                .with("row_key", old.rowKey())
+                .with("event_key", old.eventKey())
+                .with("sources", old.sourceCondition())
+                .bind("types", wanted.typesWithActions()),
+            Long.class);
+    if (rows > 0) {
+      throw HooklineException.error(
+          "types, deletedBy: the action is unknown in %s of an earlier release whose payload is gone; name no action, or write another file"
+              .formatted(Numbers.count(rows, "row")));
     }
   }
 
@@ -165,15 +194,12 @@ final class TypedTableChange {
 
   /** The rows of a type that the file no longer has are hidden, but they can be shown again. */
   private List<String> storedTypes() {
+    String type =
+        old.byAction() ? "event_type || if(action = '', '', '.' || action)" : "event_type";
+    Sql ofRows = Sql.of("SELECT DISTINCT %s FROM %s".formatted(type, old.storedName()));
     return old.types().isEmpty()
         ? old.types()
-        : Stream.concat(
-                old.types().stream(),
-                client
-                    .strings(Sql.of("SELECT DISTINCT event_type FROM " + old.storedName()))
-                    .stream())
-            .distinct()
-            .toList();
+        : Stream.concat(old.types().stream(), client.strings(ofRows).stream()).distinct().toList();
   }
 
   /**

@@ -8,15 +8,25 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.regex.Pattern;
 
-/** Guesses a {@link TypedTableFile} from the latest payloads. It has their keys, but no value. */
+/**
+ * Drafts a {@link TypedTableFile} from a {@link BuiltInObject}, or else from the latest payloads.
+ * The draft has their keys, but no value.
+ */
 public final class TypedTableDraft {
 
   private static final int MAX_COLUMNS = 100;
+  private static final int MAX_BUILT_IN_COLUMNS = 40;
   private static final int MAX_LISTED_FIELDS = 200;
+
+  private static final String HEADER =
+      """
+      # A draft %s. See docs/read/typed-tables.md.
+      # Every analyst reads these columns. An erasure sets a String to NULL, unless it has 'keep: true'.""";
 
   /** The path of an id within the envelopes that senders put around an object. */
   private static final Pattern WRAPPED_ID =
@@ -27,7 +37,7 @@ public final class TypedTableDraft {
     PERSONAL("May be personal data. Every analyst reads the table, so add only what you need:"),
     ONLY_NULL("Only null or empty so far, so the type is a guess:"),
     COPY("Copies of event_id, event_type or another column, in these payloads:"),
-    NO_ROOM("Over the limit of " + MAX_COLUMNS + " columns:");
+    NO_ROOM("Over the limit of columns for a draft:");
 
     final String heading;
 
@@ -48,7 +58,7 @@ public final class TypedTableDraft {
     this.scope = scope;
     this.sample = sample;
     this.fields = sample.fields();
-    this.key = scope.isOneObject() ? findKey() : Optional.empty();
+    this.key = findKey();
     chooseColumns();
   }
 
@@ -58,15 +68,31 @@ public final class TypedTableDraft {
    * @throws HooklineException if no payload has a field
    */
   public static String of(ClickHouseClient auditor, DraftScope scope) {
-    PayloadSample sample = PayloadSample.read(auditor, scope.source(), scope.types());
+    Optional<BuiltInObject> known =
+        scope.builtInObject().filter(object -> !object.columns().isEmpty());
+    if (known.isPresent()) {
+      return yaml(scope, known.get());
+    }
+    PayloadSample sample = PayloadSample.read(auditor, scope);
     if (sample.fields().isEmpty()) {
       throw scope.noPayloadError();
     }
     return new TypedTableDraft(scope, sample).yaml();
   }
 
-  /** Takes the id in a known envelope, or else the id of the object that has the most fields. */
+  /**
+   * Takes the key that a built-in sender is known to have. For a custom source, takes the id in a
+   * known envelope, or else the id of the object that has the most fields.
+   */
   private Optional<SampledField> findKey() {
+    if (scope.isBuiltIn()) {
+      return scope
+          .builtInObject()
+          .map(object -> object.pathOf(object.key().get(0)))
+          .flatMap(path -> fields.stream().filter(field -> field.path.equals(path)).findAny());
+    } else if (!scope.isOneObject()) {
+      return Optional.empty();
+    }
     Comparator<SampledField> byEnvelope =
         Comparator.comparing(id -> WRAPPED_ID.matcher(id.path).matches() ? id.keys.size() : 0);
     // The id of a CloudEvent is only a part of its event id, so it does not look like a copy.
@@ -82,13 +108,18 @@ public final class TypedTableDraft {
   }
 
   private static String parentOf(SampledField id) {
-    return id.path.substring(0, id.path.length() - "id".length());
+    return id.path.substring(0, id.path.lastIndexOf('.') + 1);
   }
 
-  /** The key comes first, then the line items, the least nested fields and the most frequent. */
+  /**
+   * The key comes first, then a built-in object's own fields, the line items, the least nested
+   * fields and the most frequent.
+   */
   private void chooseColumns() {
+    String object = key.map(TypedTableDraft::parentOf).orElse("");
     Comparator<SampledField> byImportance =
         Comparator.<SampledField, Boolean>comparing(field -> !key.equals(Optional.of(field)))
+            .thenComparing(field -> scope.isBuiltIn() && !field.path.startsWith(object))
             .thenComparing(field -> field.keys.size() - (field.isLineItem() ? 1 : 0))
             .thenComparing(field -> -Math.min(field.values, sample.payloads));
     List<SampledField> chosen = new ArrayList<>();
@@ -96,7 +127,7 @@ public final class TypedTableDraft {
     for (SampledField field : sorted) {
       if (key.equals(Optional.of(field))) {
         chosen.add(field);
-      } else if (field.mayBePersonal()) {
+      } else if (field.mayBePersonal() || (scope.isBuiltIn() && field.isFreeText())) {
         omissions.put(field, Omission.PERSONAL);
       } else if (field.values == 0) {
         omissions.put(field, Omission.ONLY_NULL);
@@ -104,7 +135,7 @@ public final class TypedTableDraft {
           || field.isEventType()
           || chosen.stream().anyMatch(field::isCopyOf)) {
         omissions.put(field, Omission.COPY);
-      } else if (chosen.size() == MAX_COLUMNS) {
+      } else if (chosen.size() == (scope.isBuiltIn() ? MAX_BUILT_IN_COLUMNS : MAX_COLUMNS)) {
         omissions.put(field, Omission.NO_ROOM);
       } else {
         chosen.add(field);
@@ -115,7 +146,6 @@ public final class TypedTableDraft {
       sorted.stream().filter(field -> !field.mayBePersonal()).limit(1).forEach(omissions::remove);
     }
     // The object's own fields get the short names.
-    String object = key.map(TypedTableDraft::parentOf).orElse("");
     ColumnNamer namer = new ColumnNamer(object);
     sorted.stream()
         .sorted(
@@ -125,16 +155,49 @@ public final class TypedTableDraft {
         .forEach(field -> names.put(field, namer.name(field.path)));
   }
 
+  private static String yaml(DraftScope scope, BuiltInObject object) {
+    StringJoiner lines = new StringJoiner("\n");
+    lines.add(HEADER.formatted("with the main fields of this object")).add(scope.toYaml());
+    lines.add(
+        stateRule(
+            scope,
+            object.key().stream().map(BuiltInObject::nameOf).toList(),
+            BuiltInObject.nameOf(object.version())));
+    if (object.partial()) {
+      lines.add("partial: true    # a field that an event lacks keeps its value");
+    }
+    lines.add("columns:");
+    object
+        .columns()
+        .forEach(
+            (type, fields) ->
+                fields.forEach(
+                    field ->
+                        lines.add(
+                            "  "
+                                + column(
+                                    BuiltInObject.nameOf(field),
+                                    object.pathOf(field),
+                                    type,
+                                    type.equals("String")))));
+    if (!object.personal().isEmpty()) {
+      lines.add("\n  # " + Omission.PERSONAL.heading);
+    }
+    for (String field : object.personal()) {
+      lines.add(
+          "  # "
+              + column(
+                  BuiltInObject.nameOf(field), object.pathOf(field), "String", /* keep= */ false));
+    }
+    return lines.toString();
+  }
+
   private String yaml() {
+    lines.add(HEADER.formatted("from " + Numbers.count(sample.payloads, "payload")));
     lines.add(
-        "# A draft from %s. See docs/read/typed-tables.md."
-            .formatted(Numbers.count(sample.payloads, "payload")));
-    lines.add(
-        "# Every analyst reads these columns. An erasure sets a String to NULL, unless it has 'keep: true'.");
-    lines.add(
-        "# Whole numbers are Decimal too, because a later fraction would be NULL in an Int64 column.");
+        "# Amounts are Float64, so round their sums. For exact cents, use Int64 or \"Decimal(18, 2)\".");
     lines.add(scope.toYaml());
-    addKey();
+    lines.add(key.map(this::stateRule).orElseGet(this::withoutKey));
     lines.add("columns:");
     fields.stream()
         .filter(field -> !omissions.containsKey(field))
@@ -155,35 +218,41 @@ public final class TypedTableDraft {
     return lines.toString();
   }
 
-  private void addKey() {
+  private String withoutKey() {
     if (!scope.isOneObject()) {
-      lines.add("# There is no key, because these types seem to describe different objects.");
-      return;
-    } else if (key.isEmpty()) {
-      lines.add("# key: [COLUMN]    # the id of an object, which adds the view NAME_current");
-      return;
+      return "# There is no key, because these types seem to describe different objects.";
+    }
+    return """
+        # There is no key, because Hookline does not know what identifies this object.
+        # key: [COLUMN]    # the id of an object, which adds the view NAME_current""";
+  }
+
+  private String stateRule(SampledField id) {
+    String version =
+        fields.stream()
+            .filter(field -> !omissions.containsKey(field) && field.path.startsWith(parentOf(id)))
+            .filter(field -> !field.isArray() && field.keys.size() == id.keys.size())
+            .filter(SampledField::isVersion)
+            .findFirst()
+            .map(names::get)
+            .orElse("");
+    return stateRule(scope, List.of(nameOf(id)), version);
+  }
+
+  /** Takes the names of columns; the version may be an empty string. */
+  private static String stateRule(DraftScope scope, List<String> key, String version) {
+    StringJoiner lines = new StringJoiner("\n");
+    lines.add(
+        "key: %s    # adds the view NAME_current, with the newest row of each object"
+            .formatted(key));
+    if (!version.isEmpty()) {
+      lines.add("version: %s    # decides which row is the newest".formatted(version));
     }
     lines.add(
-        "key: [%s]    # adds the view NAME_current, with the newest row of each object"
-            .formatted(names.get(key.get())));
-    String object = parentOf(key.get());
-    fields.stream()
-        .filter(
-            field ->
-                !omissions.containsKey(field) && field.path.startsWith(object) && !field.isArray())
-        .filter(field -> field.keys.size() == key.get().keys.size() && field.isVersion())
-        .findFirst()
-        .ifPresent(
-            field ->
-                lines.add(
-                    "version: %s    # decides which row is the newest"
-                        .formatted(names.get(field))));
-    List<String> deleting =
-        scope.types().stream().filter(EventTypeGrouper::isDeletion).map(YamlText::quote).toList();
-    lines.add(
-        deleting.isEmpty()
+        scope.deletions().isEmpty()
             ? "# deletedBy: [TYPE]    # the event types that delete an object"
-            : "deletedBy: " + deleting);
+            : "deletedBy: " + YamlText.list(scope.deletions()));
+    return lines.toString();
   }
 
   private void addComments(String heading, List<String> entries) {
@@ -200,12 +269,16 @@ public final class TypedTableDraft {
     boolean keep =
         key.equals(Optional.of(field))
             || (field.values > 0 && field.isKept() && !field.mayBePersonal());
-    return "%s: {path: %s, type: %s%s}%s"
-        .formatted(
-            names.get(field),
-            YamlText.quote(field.path),
-            YamlText.quote(ValueKind.columnType(field.kinds)),
-            keep ? ", keep: true" : "",
-            field.lacksOffset() ? "    # has no offset: add timeZone, unless it is UTC" : "");
+    return column(nameOf(field), field.path, ValueKind.columnType(field.kinds), keep)
+        + (field.lacksOffset() ? "    # has no offset: add timeZone, unless it is UTC" : "");
+  }
+
+  private static String column(String name, String path, String type, boolean keep) {
+    return "%s: {path: %s, type: %s%s}"
+        .formatted(name, YamlText.quote(path), YamlText.quote(type), keep ? ", keep: true" : "");
+  }
+
+  private String nameOf(SampledField field) {
+    return Objects.requireNonNull(names.get(field));
   }
 }

@@ -6,13 +6,15 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
  * The file {@code conf/tables/NAME.yaml}, as docs/read/typed-tables.md describes it.
  *
  * @param source as in {@code v_events}, such as {@code custom-stripe}
- * @param types the event types that get a row, in the order in which they happen; empty for all
+ * @param types the event types that get a row, each with an optional action, in the order in which
+ *     they happen; empty for all
  * @param key the columns that identify an object; empty for a table without a current state
  * @param deletedBy the event types that delete an object
  * @param version a column that grows with each change of an object
@@ -34,6 +36,10 @@ public record TypedTableFile(
 
   /** A regular expression for the names of columns. */
   public static final String COLUMN_NAME = "[A-Za-z][A-Za-z0-9_]{0,63}";
+
+  /** The sources whose events have actions. For any other, a dot is a part of the event type. */
+  private static final Set<String> SOURCES_WITH_ACTIONS =
+      Set.of("github", "gitlab", "gitea", "jira");
 
   /**
    * One column.
@@ -106,6 +112,9 @@ public record TypedTableFile(
         source.get(0),
         source.stream().distinct().toList(),
         allTypes,
+        source.stream().anyMatch(SOURCES_WITH_ACTIONS::contains)
+            && Stream.concat(types.stream(), deletedBy.stream())
+                .anyMatch(type -> type.contains(".")),
         columns.keySet().stream().map(this::toColumn).toList(),
         new TypedTable.StateRule(
             key.stream().distinct().toList(), deletedBy, version.orElse(""), partial),

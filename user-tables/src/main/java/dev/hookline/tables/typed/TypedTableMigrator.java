@@ -29,7 +29,7 @@ public final class TypedTableMigrator {
       CREATE TABLE IF NOT EXISTS %s (
           org LowCardinality(String), event_type LowCardinality(String), payload_time DateTime64(3, 'UTC'), event_id String,
           other_source LowCardinality(String),
-          event_time DateTime64(3, 'UTC'), received_at DateTime64(3, 'UTC'), batch_position UInt16,
+          event_time DateTime64(3, 'UTC'), received_at DateTime64(3, 'UTC'), batch_position UInt16, action LowCardinality(String),
           version UInt128, readable Bool, unfit Nullable(String), %s,
           INDEX by_received_at received_at TYPE minmax GRANULARITY 1,
           INDEX by_event_time event_time TYPE minmax GRANULARITY 1)
@@ -44,6 +44,11 @@ public final class TypedTableMigrator {
       """
       ALTER TABLE %s ADD COLUMN IF NOT EXISTS other_source LowCardinality(String),
           MODIFY ORDER BY (org, event_type, payload_time, event_id, other_source)""";
+
+  private static final String ADD_LATER_COLUMNS =
+      """
+      ALTER TABLE %s ADD COLUMN IF NOT EXISTS batch_position UInt16, ADD COLUMN IF NOT EXISTS action LowCardinality(String),
+          ADD COLUMN IF NOT EXISTS unfit Nullable(String)""";
 
   private static final String INDEX_KEY =
       "ALTER TABLE %s ADD INDEX IF NOT EXISTS %s %s TYPE bloom_filter(0.001) GRANULARITY 1, MATERIALIZE INDEX %2$s";
@@ -73,14 +78,13 @@ public final class TypedTableMigrator {
     this.views = new TypedViewInstaller(client, this::execute);
   }
 
-  /** Upgrades the tables and views of 0.5.0 and 0.6.0, with or without a file. */
+  /** Upgrades the tables and views of earlier releases, with or without a file. */
   public void upgrade() {
     List<String> oldViews = views.createdWith("SQL SECURITY INVOKER");
     for (TypedTable old : TypedTables.list(client)) {
-      if (!TypedTables.storedColumns(client, old).containsAll(List.of("batch_position", "unfit"))) {
-        execute(
-            "ALTER TABLE %s ADD COLUMN IF NOT EXISTS batch_position UInt16, ADD COLUMN IF NOT EXISTS unfit Nullable(String)"
-                .formatted(stored(old)));
+      List<String> columns = TypedTables.storedColumns(client, old);
+      if (!columns.containsAll(TypedRowWriter.LATER_COLUMNS) || !columns.contains("unfit")) {
+        execute(ADD_LATER_COLUMNS.formatted(stored(old)));
       }
       if (oldViews.contains(old.name())) {
         views.install(old, "");

@@ -28,14 +28,15 @@ public final class TypedViews {
     StringJoiner list = new StringJoiner(", ").add("org");
     columns.forEach((name, value) -> list.add("%s AS `%s`".formatted(value, name)));
     String stored = database + "." + table.storedName();
+    String types = table.typeCondition("_stored.action");
     return "SELECT * FROM (%s UNION ALL %s)"
         .formatted(
             BRANCH.formatted(
                 list.toString().replace("_stored.event_time", "_stored.payload_time"),
                 stored,
                 "!=",
-                table.typeCondition()),
-            BRANCH.formatted(list, stored, "=", table.typeCondition()));
+                types),
+            BRANCH.formatted(list, stored, "=", types));
   }
 
   /**

@@ -1,7 +1,7 @@
 package dev.hookline.tables.typed;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -17,14 +17,18 @@ enum ValueKind {
   EPOCH,
   /** A string of digits: an amount, or a postcode. */
   DIGITS,
-  DECIMAL,
-  /** A number that the decimal would round. */
-  FLOAT;
+  /** An id that is a JSON number from 0. The ids in the views are UInt64 too. */
+  ID,
+  /** A count, or a negative id. */
+  INTEGER,
+  /** Any other number. A whole amount is one too, because the next may have a fraction. */
+  NUMBER;
 
-  private static final int SCALE = 9;
+  /** From here on, a Float64 rounds whole numbers. */
+  private static final double MAX_NUMBER = 0x1p53;
 
-  /** A sum of larger decimals could overflow. */
-  private static final double MAX_NUMBER = 1e20;
+  private static final Pattern COUNT_KEY =
+      Pattern.compile("(.*_)?(count|quantity|qty|number|attempts|revision)|(num|number_of)_.*");
 
   /** The size alone does not tell a time from an amount, whose other values would become NULL. */
   private static final Pattern TIME_KEY =
@@ -38,31 +42,45 @@ enum ValueKind {
       return CONTAINER;
     } else if (value.isBoolean()) {
       return BOOL;
-    } else if (key.matches("(.*_)?(ids?|sku)|api_version")
-        || Math.abs(value.asDouble()) >= MAX_NUMBER) {
-      return TEXT;
+    } else if (key.matches("(.*_)?(i?ids?|sku)|api_version")) {
+      return value.isIntegralNumber() && !key.endsWith("sku")
+          ? ofId(value.bigIntegerValue())
+          : TEXT;
     } else if (text.matches("[1-4]\\d{9}(\\d{3}){0,3}(\\.\\d+)?") && TIME_KEY.matcher(key).find()) {
       return EPOCH;
     } else if (text.matches("(19|20)\\d\\d-\\d\\d-\\d\\d")) {
       return DATE;
+    } else if (Math.abs(value.asDouble()) >= MAX_NUMBER) {
+      return TEXT;
+    } else if (value.isIntegralNumber() && COUNT_KEY.matcher(key).matches()) {
+      return INTEGER;
     } else if (value.isNumber() || text.matches("-?\\d{1,20}\\.\\d{1,20}")) {
-      return new BigDecimal(text).scale() > SCALE ? FLOAT : DECIMAL;
+      return NUMBER;
     } else if (text.matches("-?\\d+")) {
       return DIGITS;
     }
     return text.matches("(19|20)\\d\\d-\\d\\d-\\d\\d[T ]\\d\\d:[\\d:.Z+-]+") ? TIME : TEXT;
   }
 
+  private static ValueKind ofId(BigInteger id) {
+    if (id.signum() < 0) {
+      return id.bitLength() < Long.SIZE ? INTEGER : TEXT;
+    }
+    return id.bitLength() <= Long.SIZE ? ID : TEXT;
+  }
+
   /**
-   * Returns a type that holds all these kinds. It is never an integer: a fraction outside the
-   * sample would become NULL, and a sum would lack it.
+   * Returns a type that holds all these kinds. It is never a decimal, because ClickHouse lets a
+   * product of wide decimals wrap around, and cuts a quotient off at the scale.
    */
   static String columnType(Set<ValueKind> kinds) {
-    boolean isNumeric = Set.of(DIGITS, DECIMAL, FLOAT, EPOCH).containsAll(kinds);
-    if (isNumeric && kinds.contains(FLOAT)) {
+    boolean isNumeric = Set.of(DIGITS, ID, INTEGER, NUMBER, EPOCH).containsAll(kinds);
+    if (isNumeric && kinds.contains(NUMBER)) {
       return "Float64";
-    } else if (isNumeric && kinds.contains(DECIMAL)) {
-      return "Decimal(38, " + SCALE + ")";
+    } else if (isNumeric && kinds.contains(INTEGER)) {
+      return "Int64";
+    } else if (kinds.equals(Set.of(ID))) {
+      return "UInt64";
     } else if (kinds.equals(Set.of(DATE))) {
       return "Date";
     } else if (!kinds.isEmpty() && Set.of(TIME, DATE, EPOCH).containsAll(kinds)) {

@@ -37,13 +37,14 @@ class DraftGuessesTest {
     String personal =
         """
         $ip,context.ip,sourceIPAddress,ipAddress,clientip,IPv4,remote_addr,X-Forwarded-For,$geoip_city_name,\
-        First Name,FIRSTNAME,$name,surname,name.given,items.assignee.name,E-Mail,emailaddress,emails.value,\
+        First Name,FIRSTNAME,$name,surname,name.given,items.assignee.name,repository.owner.name,user.full_name,E-Mail,emailaddress,emails.value,\
         creditCard,cvv,pwd,privateKey,mobileno,nationalId,$device_id,tax_number,D-O-B,\
         $phone,phone2,Tel.,User-Agent,dateOfBirth,ZIP Code,traits.plan,properties.$set.role,context.location.region""";
     String harmless =
         """
         description,shipping,zipped,recipient_count,total_tokens,price_set.amount,location_id,namespace,\
-        lines.data.name,productName,context.library.name,userId,$lib,amount_due,status""";
+        lines.data.name,productName,context.library.name,userId,$lib,amount_due,status,\
+        fields.status.name,priority.name,repository.full_name""";
 
     assertThat(personal.split(",")).allMatch(path -> mayBePersonal(path, "x"));
     assertThat(harmless.split(",")).noneMatch(path -> mayBePersonal(path, "x"));

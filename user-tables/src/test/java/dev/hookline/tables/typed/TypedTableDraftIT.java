@@ -49,13 +49,35 @@ class TypedTableDraftIT {
     shop.fill();
 
     assertThat(draft).contains("left out").doesNotContain("secret", "nested:");
-    for (String text : List.of("odd", "zip", "none", "user_id", "huge")) {
+    for (String text : List.of("odd", "zip", "none", "huge")) {
       assertThat(draft).contains(text + ", type: String");
     }
     assertThat(
             shop.run(
-                "SELECT sum(whole), sum(mixed), sum(price), sum(tiny), max(nested_at), sum(nested_ok) FROM migrated_own.orders"))
+                "SELECT sum(whole), sum(mixed), round(sum(price), 12), sum(tiny), max(nested_at), sum(nested_ok) FROM migrated_own.orders"))
         .containsExactly("1.25 2.5 0.3 1e-12 2026-03-02 09:00:00.000 1");
+  }
+
+  @Test
+  void arithmeticIsRightAndIdsAndCountsAreIntegers() throws IOException {
+    shop.store(
+        "a",
+        """
+        {"quantity": 3, "price": 120, "discount": 0.1, "tax": "0.2", "rate": 0.000000002, "user_id": 18446744073709551615,
+         "chat_id": -5, "retryCount": 2, "order_id": "007", "serial": 9007199254740993}""");
+
+    applyDraft();
+
+    assertThat(
+            shop.run(
+                """
+                SELECT round(sum(quantity * price * (1 - discount) * (1 + tax)), 6), round(sum(price) * sum(price) * sum(price) * sum(price)),
+                    round(avg(rate / price) * 1e12, 3) FROM migrated_own.orders"""))
+        .containsExactly("388.8 207360000 16.667");
+    assertThat(shop.read("user_id, chat_id, order_id, serial"))
+        .containsExactly("18446744073709551615 -5 007 9007199254740993");
+    assertThat(shop.read("toTypeName((user_id, chat_id, quantity, retryCount))").get(0))
+        .isEqualTo("Tuple(Nullable(UInt64), Nullable(Int64), Nullable(Int64), Nullable(Int64))");
   }
 
   @Test
