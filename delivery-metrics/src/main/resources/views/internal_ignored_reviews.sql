@@ -9,7 +9,7 @@ FROM
 (
     SELECT source, repo_id, number, state, reviewer_id, reviewer_is_bot, is_by_outsider, submitted_at
     FROM ${database}.reviews FINAL
-    WHERE org = {org:String} AND NOT deleted AND NOT is_by_author AND reviewer_id <> ''
+    WHERE org = {org:String} AND NOT deleted AND NOT is_by_author AND reviewer_id <> '' AND kind <> 'verdict'
         AND submitted_at >= {from:DateTime64(3, 'UTC')} AND submitted_at < {to:DateTime64(3, 'UTC')}
 ) AS review
 LEFT JOIN (SELECT * FROM ${database}.v_accounts WHERE org = {org:String}) AS account

@@ -48,7 +48,7 @@ FROM
                 (
                     SELECT source, repo_id, number, reviewer_id, submitted_at FROM ${database}.reviews FINAL
                     WHERE {role:String} = 'reviewer' AND org = {org:String} AND NOT deleted AND NOT is_by_author AND NOT reviewer_is_bot
-                        AND submitted_at >= {from:DateTime64(3, 'UTC')}
+                        AND kind <> 'verdict' AND submitted_at >= {from:DateTime64(3, 'UTC')}
                 ) AS review
                 JOIN
                 (

@@ -6,7 +6,8 @@ import java.time.Instant;
  * A review of a pull request, or a comment on it.
  *
  * @param number number of the pull request
- * @param kind {@code review}, {@code review_comment} (on the code) or {@code comment}
+ * @param kind {@code review}, {@code review_comment} (on the code), {@code comment} or {@link
+ *     #VERDICT}
  * @param id the provider's id of the review or comment
  * @param precedesClose whether this approval is known to precede the merge or close, even if {@code
  *     submittedAt} is later. Set only if the webhook has no timestamp, so that {@code submittedAt}
@@ -33,9 +34,19 @@ public record Review(
     boolean deleted)
     implements RepositoryObject {
 
+  /**
+   * The kind of a row that gives or withdraws an approval, but does not count as a review. Without
+   * a reviewer, it withdraws all approvals.
+   */
+  public static final String VERDICT = "verdict";
+
   public Review {
     kind = Limits.text(kind);
     reviewerId = Limits.id(reviewerId);
     state = Limits.text(state);
+  }
+
+  public boolean resetsApprovals() {
+    return kind.equals(VERDICT) && reviewerId.isEmpty();
   }
 }

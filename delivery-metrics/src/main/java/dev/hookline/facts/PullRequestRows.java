@@ -88,10 +88,7 @@ final class PullRequestRows {
             request.isMergeGuessed(),
             request.closedAt()),
         new PullRequestFact.Reviews(
-            times.ready().firstReadyAt(),
-            times.firstReviewAt(),
-            times.approvedAt(),
-            times.reviews()),
+            times.ready().firstReadyAt(), times.firstReviewAt(), times.reviews()),
         reviews.turnOf(request, times),
         new PullRequestFact.DiffSize(latest.additions(), latest.deletions(), latest.changedFiles()),
         shipment.deployment(),

@@ -12,7 +12,6 @@ import dev.hookline.facts.review.ReviewTurn;
 import dev.hookline.facts.row.Fact;
 import dev.hookline.facts.row.ReviewFact;
 import dev.hookline.model.Review;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
@@ -44,17 +43,15 @@ final class ReviewRows {
   }
 
   ReviewTimes timesOf(PullRequestHistory request) {
-    List<Review> reviews = new ArrayList<>(byNumber.get(request.latest().number()));
-    reviews.removeIf(review -> !ReviewTimes.counts(review, names.people()));
-    return ReviewTimes.of(request, reviews, names.people());
+    return ReviewTimes.of(request, byNumber.get(request.latest().number()), names.people());
   }
 
   ReviewTurn turnOf(PullRequestHistory request, ReviewTimes times) {
-    if (changes.history().repository().isArchived()) {
-      return ReviewTurn.NONE;
-    }
-    return ReviewTurn.of(
-        request, times.ready(), byNumber.get(request.latest().number()), names.people());
+    ReviewTurn turn =
+        ReviewTurn.of(
+            request, times.ready(), byNumber.get(request.latest().number()), names.people());
+    boolean isArchived = changes.history().repository().isArchived();
+    return isArchived ? ReviewTurn.ofNobody(turn.approvedAt()) : turn;
   }
 
   /**

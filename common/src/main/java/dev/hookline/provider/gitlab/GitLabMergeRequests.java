@@ -28,7 +28,7 @@ final class GitLabMergeRequests {
     object_attributes: id iid title description author_id state draft work_in_progress url
     object_attributes: created_at updated_at merged_at merge_commit_sha squash_commit_sha
     object_attributes: last_commit.id source_project_id source_branch target_branch
-    object_attributes: assignee_ids reviewer_ids additions deletions changed_files
+    object_attributes: assignee_ids reviewer_ids additions deletions changed_files system_action
     """);
 
   private GitLabMergeRequests() {}

@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Reads the comments and approvals on a GitLab merge request. If an account approves twice, the
- * first approval is kept.
+ * Reads the comments and approvals on a GitLab merge request. Only an account's first approval is a
+ * review, but every approval and withdrawal is a {@linkplain Review#VERDICT verdict}.
  */
 final class GitLabReviews {
   static final List<String> NOTE_PATHS =
@@ -30,52 +30,74 @@ final class GitLabReviews {
    */
   private static final Set<String> APPROVALS = Set.of("approval", "approved");
 
+  private static final Set<String> WITHDRAWALS = Set.of("unapproval", "unapproved");
+
   private GitLabReviews() {}
 
   static List<ModelObject> readNote(ParsedEvent event) {
     Fields note = event.fields().at("object_attributes");
     long id = note.number("id").orElse(0);
-    if (id == 0 || note.isTrue("system")) {
+    Fields mergeRequest = event.fields().at("merge_request");
+    if (id == 0 || note.isTrue("system") || mergeRequest.number("iid").orElse(0) == 0) {
       return List.of();
     }
     Instant at = note.time("created_at").orElse(event.time().eventTime());
-    return review(event, event.fields().at("merge_request"), id, at, /* isApproval= */ false);
+    return List.of(
+        review(event, mergeRequest, "comment", id, at, event.subject().actor(), "commented"));
   }
 
   static List<ModelObject> readApproval(ParsedEvent event) {
-    if (!APPROVALS.contains(event.action())) {
+    Fields mergeRequest = event.fields().at("object_attributes");
+    boolean approves = APPROVALS.contains(event.action());
+    if (!(approves || WITHDRAWALS.contains(event.action()))
+        || mergeRequest.number("iid").orElse(0) == 0) {
       return List.of();
     }
+    Actor actor = event.subject().actor();
+    Instant at = event.time().eventTime();
     // An approval has no id.
-    long id = Versions.hash(event.subject().entityId(), event.subject().actor().id()) >>> 1;
-    Fields mergeRequest = event.fields().at("object_attributes");
-    return review(event, mergeRequest, id, event.time().eventTime(), /* isApproval= */ true);
+    long reviewId = Versions.hash(event.subject().entityId(), actor.id()) >>> 1;
+    long verdictId = Versions.hash(event.subject().entityId(), event.identity().eventId()) >>> 1;
+    if (approves) {
+      return List.of(
+          review(event, mergeRequest, "review", reviewId, at, actor, "approved"),
+          review(event, mergeRequest, Review.VERDICT, verdictId, at, actor, "approved"));
+    }
+    // If a push resets the approvals, the event's user is the one who pushed. A push that resets
+    // only those of code owners matters if the merge request is no longer approved.
+    String cause = mergeRequest.string("system_action");
+    boolean resetsAll =
+        cause.equals("approvals_reset_on_push")
+            || (!cause.isEmpty() && event.action().equals("unapproved"));
+    Actor reviewer = resetsAll ? Actor.NONE : actor;
+    return List.of(
+        review(event, mergeRequest, Review.VERDICT, verdictId, at, reviewer, "dismissed"));
   }
 
-  private static List<ModelObject> review(
-      ParsedEvent event, Fields mergeRequest, long id, Instant at, boolean isApproval) {
-    long number = mergeRequest.number("iid").orElse(0);
-    if (number == 0) {
-      return List.of();
-    }
-    Actor reviewer = event.subject().actor();
+  private static Review review(
+      ParsedEvent event,
+      Fields mergeRequest,
+      String kind,
+      long id,
+      Instant at,
+      Actor reviewer,
+      String state) {
     // Before GitLab 18.10 an approval has no time, and may arrive after the merge that it caused.
     boolean hasTime = mergeRequest.time("actioned_at").isPresent();
     boolean isOpen = !List.of("merged", "closed").contains(mergeRequest.string("state"));
-    return List.of(
-        new Review(
-            event.earliest(at),
-            event.repoId(),
-            number,
-            /* kind= */ isApproval ? "review" : "comment",
-            id,
-            /* submittedAt= */ at,
-            /* precedesClose= */ isApproval && !hasTime && isOpen,
-            reviewer.id(),
-            /* reviewerIsBot= */ reviewer.kind() == ActorKind.BOT,
-            /* isByAuthor= */ reviewer.id().equals(mergeRequest.id("author_id")),
-            /* isByOutsider= */ false,
-            /* state= */ isApproval ? "approved" : "commented",
-            /* deleted= */ false));
+    return new Review(
+        event.earliest(at),
+        event.repoId(),
+        mergeRequest.number("iid").orElse(0),
+        kind,
+        id,
+        /* submittedAt= */ at,
+        /* precedesClose= */ !kind.equals("comment") && !hasTime && isOpen,
+        reviewer.id(),
+        /* reviewerIsBot= */ reviewer.kind() == ActorKind.BOT,
+        /* isByAuthor= */ reviewer.id().equals(mergeRequest.id("author_id")),
+        /* isByOutsider= */ false,
+        state,
+        /* deleted= */ false);
   }
 }

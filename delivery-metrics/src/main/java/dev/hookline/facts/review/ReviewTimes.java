@@ -15,8 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param firstReviewAt the first review or comment while the pull request was ready for review
  * @param reviews the number of reviews, without comments
  */
-public record ReviewTimes(
-    ReadyTime ready, @Nullable Instant firstReviewAt, @Nullable Instant approvedAt, long reviews) {
+public record ReviewTimes(ReadyTime ready, @Nullable Instant firstReviewAt, long reviews) {
 
   /**
    * Returns whether a review counts for the metrics. It must not be deleted, and the reviewer must
@@ -41,35 +40,43 @@ public record ReviewTimes(
     return people.byId(review.origin().source(), review.reviewerId());
   }
 
-  /**
-   * Computes the review times of a pull request. The caller must pass only reviews that {@link
-   * #counts count} for the metrics.
-   */
+  /** Computes the review times of a pull request from all its reviews and comments. */
   public static ReviewTimes of(PullRequestHistory request, List<Review> reviews, People people) {
     ReadyTime ready = new ReadyTime(request);
-    String author =
-        people.byId(request.latest().origin().source(), request.latest().authorId()).person();
     Instant firstReviewAt = null;
-    Instant approvedAt = null;
     long count = 0;
     for (Review review : reviews) {
-      // If a review is dated by the receipt of its webhook, it can appear to follow the merge
-      // although it preceded it.
-      Instant at =
-          review.precedesClose()
-              ? Timeline.min(review.submittedAt(), request.end())
-              : review.submittedAt();
-      if (at.isAfter(request.end()) || reviewerOf(review, people).person().equals(author)) {
+      if (review.kind().equals(Review.VERDICT) || !countsFor(request, review, people)) {
         continue;
       }
+      Instant at = timeOf(review, request);
       if (ready.includes(at) && (firstReviewAt == null || at.isBefore(firstReviewAt))) {
         firstReviewAt = at;
       }
-      if (review.state().equals("approved") && (approvedAt == null || at.isBefore(approvedAt))) {
-        approvedAt = at;
-      }
       count += review.kind().equals("review") ? 1 : 0;
     }
-    return new ReviewTimes(ready, firstReviewAt, approvedAt, count);
+    return new ReviewTimes(ready, firstReviewAt, count);
+  }
+
+  /**
+   * Returns whether a review {@link #counts}, was given before the merge or close, and does not
+   * come from another account of the author.
+   */
+  static boolean countsFor(PullRequestHistory request, Review review, People people) {
+    String author =
+        people.byId(request.latest().origin().source(), request.latest().authorId()).person();
+    return counts(review, people)
+        && !timeOf(review, request).isAfter(request.end())
+        && !reviewerOf(review, people).person().equals(author);
+  }
+
+  /**
+   * Returns when a review was given. If it is dated by the receipt of its webhook, it can appear to
+   * follow the merge although it preceded it.
+   */
+  static Instant timeOf(Review review, PullRequestHistory request) {
+    return review.precedesClose()
+        ? Timeline.min(review.submittedAt(), request.end())
+        : review.submittedAt();
   }
 }

@@ -19,12 +19,17 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whose turn it is to act on a pull request that is open, ready for review and not approved.
+ * Whether a pull request is approved, and otherwise whose turn it is to act on it.
+ *
+ * <p>It is approved while the latest verdict of at least one reviewer is an approval, and that of
+ * none is a request for changes.
  *
  * <p>It is the reviewers' turn first. A review or comment that does not approve passes the turn to
  * the author. A push or a review request passes it back, and so does a reply by the author unless a
  * reviewer has requested changes.
  *
+ * @param approvedAt since when it is approved; null if it is not, or was not when it was merged or
+ *     closed
  * @param nextActor {@code author} or {@code reviewers}; null if the pull request waits for nobody
  * @param waitingSince when the current turn began
  * @param lastActivityAt the last update, review or comment
@@ -32,6 +37,7 @@ import org.jspecify.annotations.Nullable;
  * @param knowsRequests false if no event lists the requested reviewers and teams
  */
 public record ReviewTurn(
+    @Nullable Instant approvedAt,
     @Nullable String nextActor,
     @Nullable Instant waitingSince,
     @Nullable Instant lastActivityAt,
@@ -39,47 +45,56 @@ public record ReviewTurn(
     List<String> requestedTeams,
     boolean knowsRequests) {
 
-  /**
-   * The value for a pull request that waits for neither its author nor its reviewers, such as a
-   * draft.
-   */
-  public static final ReviewTurn NONE =
-      new ReviewTurn(null, null, null, List.of(), List.of(), false);
-
   private static final String AUTHOR = "author";
   private static final String REVIEWERS = "reviewers";
+
+  /** Returns the value for a pull request that waits for nobody, such as a draft. */
+  public static ReviewTurn ofNobody(@Nullable Instant approvedAt) {
+    return new ReviewTurn(approvedAt, null, null, null, List.of(), List.of(), false);
+  }
 
   /** Determines the current turn by replaying a pull request's states, reviews and comments. */
   public static ReviewTurn of(
       PullRequestHistory request, ReadyTime ready, List<Review> reviews, People people) {
+    NavigableMap<Instant, String> turns = turnsOfReviewers(request.states());
+    Map<String, String> verdictByReviewer = new HashMap<>();
+    Collection<String> verdicts = verdictByReviewer.values();
+    Instant approvedAt = null;
+    Instant approvedUntil = Instant.MIN;
+    for (Review review :
+        reviews.stream().sorted(Comparator.comparing(Review::submittedAt)).toList()) {
+      Instant at = ReviewTimes.timeOf(review, request);
+      if (review.resetsApprovals() && !at.isAfter(request.end())) {
+        verdicts.removeIf("approved"::equals);
+      } else if (ReviewTimes.countsFor(request, review, people)) {
+        if (!review.state().equals("commented")) {
+          verdictByReviewer.put(review.reviewerId(), review.state());
+        }
+        if (!review.state().equals("approved") && !review.kind().equals(Review.VERDICT)) {
+          turns.put(at, AUTHOR);
+        }
+      } else if (review.isByAuthor()
+          && !review.deleted()
+          && !verdicts.contains("changes_requested")) {
+        turns.put(at, REVIEWERS);
+      }
+      boolean isApproved = verdicts.contains("approved") && !verdicts.contains("changes_requested");
+      if (isApproved && approvedAt == null) {
+        approvedAt = at;
+      } else if (!isApproved && approvedAt != null) {
+        approvedAt = null;
+        approvedUntil = at;
+      }
+    }
+
     Instant since = ready.readySince();
     if (!ready.isStartKnown() && request.latest().createdAt().equals(since)) {
       since = firstSignOfWaiting(request, reviews, people);
     }
-    if (since == null) {
-      return NONE;
+    if (since == null || approvedAt != null) {
+      return ofNobody(approvedAt);
     }
-    NavigableMap<Instant, String> turns = turnsOfReviewers(request.states());
-    Map<String, String> verdictByReviewer = new HashMap<>();
-    for (Review review :
-        reviews.stream().sorted(Comparator.comparing(Review::submittedAt)).toList()) {
-      if (ReviewTimes.counts(review, people)) {
-        if (!review.state().equals("commented")) {
-          verdictByReviewer.put(review.reviewerId(), review.state());
-        }
-        if (!review.state().equals("approved")) {
-          turns.put(review.submittedAt(), AUTHOR);
-        }
-      } else if (review.isByAuthor()
-          && !review.deleted()
-          && !verdictByReviewer.containsValue("changes_requested")) {
-        turns.put(review.submittedAt(), REVIEWERS);
-      }
-    }
-    Collection<String> verdicts = verdictByReviewer.values();
-    if (verdicts.contains("approved") && !verdicts.contains("changes_requested")) {
-      return NONE;
-    }
+    since = Timeline.max(since, approvedUntil);
     String actor = REVIEWERS;
     for (Map.Entry<Instant, String> turn : turns.tailMap(since).entrySet()) {
       if (!turn.getValue().equals(actor)) {
@@ -89,6 +104,7 @@ public record ReviewTurn(
     }
     Participants participants = request.latest().participants();
     return new ReviewTurn(
+        /* approvedAt= */ null,
         actor,
         since,
         Stream.concat(
@@ -113,7 +129,7 @@ public record ReviewTurn(
                 .map(PullRequestChange::at),
             reviews.stream()
                 .filter(review -> review.state().equals("changes_requested"))
-                .filter(review -> ReviewTimes.counts(review, people))
+                .filter(review -> ReviewTimes.countsFor(request, review, people))
                 .map(Review::submittedAt))
         .min(Comparator.naturalOrder())
         .orElse(null);

@@ -80,14 +80,9 @@ public record PullRequestFact(
    *
    * @param readyAt when it first became ready for review; null if it never did, or that is unknown
    * @param firstReviewAt first review or comment while it was ready
-   * @param approvedAt first approval
    * @param reviews number of reviews, without comments
    */
-  public record Reviews(
-      @Nullable Instant readyAt,
-      @Nullable Instant firstReviewAt,
-      @Nullable Instant approvedAt,
-      long reviews) {}
+  public record Reviews(@Nullable Instant readyAt, @Nullable Instant firstReviewAt, long reviews) {}
 
   /** Lines added, lines deleted and files changed. Each is null if unknown. */
   public record DiffSize(
