@@ -1,11 +1,12 @@
 -- Each account with its kind and its person, according to the catalog.
+-- An account that an issue or pull request names only by its id has an empty login.
 -- The catalog may refer to an account by a former login, unless another account has that login now.
 CREATE VIEW ${database}.v_accounts
 (
     org        LowCardinality(String) COMMENT 'organisation',
     source     LowCardinality(String) COMMENT 'provider, such as github or jira',
     account_id String COMMENT 'the provider''s id of the account',
-    login      String COMMENT 'newest login or name',
+    login      String COMMENT 'newest login or name; empty if no event has given it',
     kind       String COMMENT 'human, bot or agent (a coding agent such as Copilot)',
     person     String COMMENT 'the same for all accounts of a person: the name in the catalog, otherwise such as github:583231'
 ) AS
@@ -36,11 +37,19 @@ FROM
 (
     SELECT
         org, source, account_id,
-        arrayReverseSort(groupArray((state.version, state.login, toString(state.kind)))) AS newest_first,
+        arrayReverseSort(groupArray((state.version, state.login, state.kind))) AS newest_first,
         newest_first[1].2 AS login,
         newest_first[1].3 AS kind,
         arrayMap(each -> lowerUTF8(each.2), newest_first) AS all_logins
-    FROM ${database}.accounts AS state FINAL
+    FROM
+    (
+        SELECT org, source, account_id, version, login, toString(kind) AS kind FROM ${database}.accounts FINAL
+        UNION ALL
+        SELECT DISTINCT org, source, assignee_id, toUInt64(0), '', 'human' FROM ${database}.issues FINAL WHERE assignee_id <> ''
+        UNION ALL
+        SELECT DISTINCT org, source, named_id, toUInt64(0), '', 'human'
+        FROM ${database}.pull_requests FINAL ARRAY JOIN arrayPushFront(assignee_ids, author_id) AS named_id WHERE named_id <> ''
+    ) AS state
     GROUP BY org, source, account_id
 ) AS account
 LEFT JOIN

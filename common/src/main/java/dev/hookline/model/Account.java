@@ -1,8 +1,8 @@
 package dev.hookline.model;
 
 /**
- * A user or bot account that caused an event, or to which an event is attributed. A renamed account
- * has one object for each login.
+ * A user or bot account that caused an event, or that an event names. A renamed account has one
+ * object for each login.
  *
  * @param accountId the provider's id of the account
  * @param login a current or former login or name; the current one has the highest version

@@ -6,8 +6,7 @@ import java.util.List;
  * Who is assigned to a pull request, and who is asked to review it.
  *
  * @param assigneeIds accounts that it is assigned to
- * @param requestedReviewerLogins logins of the requested reviewers. A reviewer who never causes an
- *     event has no {@link Account} row, so an account id could not be resolved to a login.
+ * @param requestedReviewerLogins logins of the requested reviewers
  * @param requestedTeams short names of the teams that are asked for a review
  * @param knowsRequests whether the event lists the requested reviewers; false for an imported event
  */

@@ -15,10 +15,12 @@ import dev.hookline.provider.NormalizedEvent.Credit;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,8 +36,7 @@ final class EventObjects {
     Origin origin = event.latest(event.time().payloadTime(), 0);
     Actor actor = event.subject().actor();
     if (!actor.id().isEmpty()) {
-      String kind = actor.kind().name().toLowerCase(Locale.ROOT);
-      objects.add(new Account(origin, actor.id(), actor.login(), kind));
+      objects.add(account(origin, actor));
     }
     if (!credit.personId().isEmpty() && !credit.personId().equals(actor.id())) {
       objects.add(new Account(origin, credit.personId(), credit.personLogin(), "human"));
@@ -47,7 +48,21 @@ final class EventObjects {
     for (ModelObject object : provider.objects(event)) {
       withoutFutureTimes(object, event.receipt().receivedAt()).ifPresent(objects::add);
     }
+    // What an object says about an account can be outdated or incomplete, so it counts only until
+    // the account has an event of its own.
+    Origin provisional = event.provisional(event.time().payloadTime());
+    Set<String> ids = new HashSet<>(List.of("", actor.id(), credit.personId()));
+    for (Actor named : provider.namedAccounts(event.fields())) {
+      if (named.kind() != ActorKind.GHOST && !named.login().isEmpty() && ids.add(named.id())) {
+        objects.add(account(provisional, named));
+      }
+    }
     return objects.subList(0, Math.min(objects.size(), Limits.MAX_OBJECTS));
+  }
+
+  private static Account account(Origin origin, Actor actor) {
+    String kind = actor.kind().name().toLowerCase(Locale.ROOT);
+    return new Account(origin, actor.id(), actor.login(), kind);
   }
 
   /**

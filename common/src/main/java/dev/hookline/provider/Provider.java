@@ -175,6 +175,15 @@ public interface Provider {
   }
 
   /**
+   * Returns the accounts that a payload names, such as assignees and requested reviewers, whether
+   * or not they caused the event. Of two entries with the same id the first counts, and entries
+   * without an id or a login are ignored.
+   */
+  default List<Actor> namedAccounts(Fields fields) {
+    return List.of();
+  }
+
+  /**
    * Returns the keys by which {@code hookline import} recognises that this event is already stored.
    * The event's own key comes first. Any other keys belong to events that no longer need to be
    * imported; for example, a push has a key for each of its commits.

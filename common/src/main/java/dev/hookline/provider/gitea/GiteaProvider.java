@@ -2,6 +2,7 @@ package dev.hookline.provider.gitea;
 
 import dev.hookline.config.Secret;
 import dev.hookline.model.ModelObject;
+import dev.hookline.provider.Actor;
 import dev.hookline.provider.Delivery;
 import dev.hookline.provider.ExtractedEvent;
 import dev.hookline.provider.HubSignature;
@@ -12,6 +13,7 @@ import dev.hookline.provider.NormalizedEvent.Credit;
 import dev.hookline.provider.OutgoingWebhook;
 import dev.hookline.provider.ParsedEvent;
 import dev.hookline.provider.RequestHeaders;
+import dev.hookline.provider.github.GitHubAccounts;
 import dev.hookline.provider.github.GitHubPayloads;
 import dev.hookline.provider.json.Fields;
 import dev.hookline.provider.json.ParsedBody;
@@ -77,6 +79,11 @@ public final class GiteaProvider extends HubSignatureProvider {
     boolean hasTime = !gitHubType.equals("push") && !gitHubType.equals("release");
     return new ExtractedEvent(
         event.subject(), hasTime ? event.time() : Optional.empty(), Credit.NOTHING);
+  }
+
+  @Override
+  public List<Actor> namedAccounts(Fields fields) {
+    return GitHubAccounts.named(fields);
   }
 
   @Override

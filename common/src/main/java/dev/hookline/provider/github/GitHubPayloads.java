@@ -92,7 +92,7 @@ public final class GitHubPayloads {
     paths.addAll(GitHubObjects.paths(eventType));
     paths.addAll(GitHubKeys.paths(eventType));
     paths.addAll(furtherPaths);
-    PathTree tree = PathTree.of(paths);
+    PathTree tree = GitHubAccounts.treeWithNamed(paths);
     return switch (eventType) {
       case "push" -> GitHubPushes.withCommits(tree);
       case "issues" -> GitHubIssues.withLabels(tree, "issue");

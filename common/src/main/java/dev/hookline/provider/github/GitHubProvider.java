@@ -2,6 +2,7 @@ package dev.hookline.provider.github;
 
 import dev.hookline.config.Secret;
 import dev.hookline.model.ModelObject;
+import dev.hookline.provider.Actor;
 import dev.hookline.provider.Delivery;
 import dev.hookline.provider.EventKey;
 import dev.hookline.provider.ExtractedEvent;
@@ -82,6 +83,11 @@ public final class GitHubProvider extends HubSignatureProvider {
   @Override
   public List<EventKey> importKeys(String eventType, Fields fields) {
     return GitHubKeys.read(eventType, fields);
+  }
+
+  @Override
+  public List<Actor> namedAccounts(Fields fields) {
+    return GitHubAccounts.named(fields);
   }
 
   @Override

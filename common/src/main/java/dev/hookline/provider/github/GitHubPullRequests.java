@@ -35,8 +35,6 @@ final class GitHubPullRequests {
 
   static PathTree withLists(PathTree tree) {
     return GitHubIssues.withLabels(tree, "pull_request")
-        .withValues("pull_request.assignees", "id")
-        .withValues("pull_request.requested_reviewers", "login")
         .withValues("pull_request.requested_teams", "slug");
   }
 

@@ -32,8 +32,7 @@ final class GitLabObjects {
           "work_item", ISSUE,
           "merge_request",
               new Reader(
-                  GitLabIssues.withLabels(tree(GitLabMergeRequests.PATHS))
-                      .withValues("reviewers", "username"),
+                  GitLabIssues.withLabels(tree(GitLabMergeRequests.PATHS)),
                   GitLabMergeRequests::read),
           "note", new Reader(tree(GitLabReviews.NOTE_PATHS), GitLabReviews::readNote),
           "deployment", new Reader(tree(GitLabDeployments.PATHS), GitLabDeployments::read),
@@ -60,6 +59,7 @@ final class GitLabObjects {
   }
 
   private static PathTree tree(List<String> paths) {
-    return PathTree.of(Stream.concat(GitLabPayloads.PATHS.stream(), paths.stream()).toList());
+    return GitLabPayloads.withAccounts(
+        PathTree.of(Stream.concat(GitLabPayloads.PATHS.stream(), paths.stream()).toList()));
   }
 }

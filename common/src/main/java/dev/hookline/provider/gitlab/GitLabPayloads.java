@@ -6,6 +6,7 @@ import dev.hookline.provider.ExtractedEvent;
 import dev.hookline.provider.NormalizedEvent.Credit;
 import dev.hookline.provider.NormalizedEvent.Subject;
 import dev.hookline.provider.json.Fields;
+import dev.hookline.provider.json.PathTree;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.regex.Pattern;
@@ -64,7 +65,24 @@ final class GitLabPayloads {
               + "|GitLabDuo.*|GitLab-(Security|Admin)-Bot|(alert|support|automation)-bot",
           Pattern.CASE_INSENSITIVE);
 
+  private static final List<String> ACCOUNT_LISTS =
+      List.of("assignees", "reviewers", "changes.assignees.previous", "changes.reviewers.previous");
+
   private GitLabPayloads() {}
+
+  /** Adds the fields that {@link #namedAccounts} reads. */
+  static PathTree withAccounts(PathTree tree) {
+    ACCOUNT_LISTS.forEach(list -> tree.withElements(list, List.of("id", "username"), user -> true));
+    return tree;
+  }
+
+  /** Returns the current and former assignees and reviewers of an issue or merge request. */
+  static List<Actor> namedAccounts(Fields fields) {
+    return ACCOUNT_LISTS.stream()
+        .flatMap(list -> fields.elements(list).stream())
+        .map(user -> account(user.id("id"), user.string("username")))
+        .toList();
+  }
 
   static ExtractedEvent extract(String eventType, Fields fields) {
     String action =
@@ -123,8 +141,10 @@ final class GitLabPayloads {
 
   private static Actor actor(Fields fields) {
     String user = fields.number("user.id").isPresent() ? "user." : "user_";
-    String id = fields.id(user + "id");
-    String login = fields.string(user + "username");
+    return account(fields.id(user + "id"), fields.string(user + "username"));
+  }
+
+  private static Actor account(String id, String login) {
     return id.isEmpty()
         ? Actor.NONE
         : new Actor(id, login, isBot(login) ? ActorKind.BOT : ActorKind.HUMAN);

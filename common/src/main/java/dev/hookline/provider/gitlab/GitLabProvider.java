@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.hookline.config.Secret;
 import dev.hookline.model.ModelObject;
+import dev.hookline.provider.Actor;
 import dev.hookline.provider.Delivery;
 import dev.hookline.provider.EventKey;
 import dev.hookline.provider.ExtractedEvent;
@@ -124,6 +125,11 @@ public final class GitLabProvider implements Provider {
   @Override
   public ExtractedEvent extract(String eventType, Fields fields) {
     return GitLabPayloads.extract(eventType, fields);
+  }
+
+  @Override
+  public List<Actor> namedAccounts(Fields fields) {
+    return GitLabPayloads.namedAccounts(fields);
   }
 
   @Override

@@ -4,6 +4,7 @@ import dev.hookline.provider.Actor;
 import dev.hookline.provider.ActorKind;
 import dev.hookline.provider.json.Fields;
 import dev.hookline.provider.json.JsonValue;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -16,7 +17,30 @@ final class JiraAccounts {
   /** Jira Cloud's id for a deleted user. */
   private static final String DELETED_USER_ID = "unknown";
 
+  /** The paths at which an issue names users. */
+  static final List<String> OF_ISSUE =
+      List.of("issue.fields.assignee", "issue.fields.reporter", JiraCredits.CREATOR);
+
   private JiraAccounts() {}
+
+  /**
+   * Returns the users of an issue, and in Jira Cloud also those in its changelog. The changelog of
+   * Data Center, whose users have a {@code name}, has only their display names, which are not their
+   * logins there.
+   */
+  static List<Actor> named(Fields fields) {
+    List<Actor> users = new ArrayList<>();
+    OF_ISSUE.forEach(user -> users.add(first(fields, List.of(user))));
+    if (name(fields, "user").isEmpty()) {
+      for (Fields item : JiraChangelog.changesOfUsers(fields)) {
+        for (String side : List.of("from", "to")) {
+          users.add(new Actor(item.id(side), item.string(side + "String"), ActorKind.HUMAN));
+        }
+      }
+      users.removeIf(user -> user.id().equals(DELETED_USER_ID));
+    }
+    return users;
+  }
 
   /** Returns the fields to read from a user object. */
   static List<String> paths(String user) {

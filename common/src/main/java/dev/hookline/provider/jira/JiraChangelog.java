@@ -9,12 +9,15 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
-/** Reads the items of a changelog that change the status, the resolution or the epic link. */
+/**
+ * Reads the items of a changelog that change the status, the resolution, the epic link or a user.
+ */
 final class JiraChangelog {
   private static final String ITEMS = "changelog.items";
   private static final String STATUS = "status";
   private static final String RESOLUTION = "resolution";
   private static final Set<String> FIELDS = Set.of(STATUS, RESOLUTION, IssueTransition.EPIC_LINK);
+  private static final Set<String> USER_FIELDS = Set.of("assignee", "reporter");
 
   private JiraChangelog() {}
 
@@ -22,13 +25,20 @@ final class JiraChangelog {
     return tree.withElements(
         ITEMS,
         List.of("field", "fieldId", "fieldtype", "from", "to", "fromString", "toString"),
-        item -> FIELDS.contains(field(item)));
+        item -> FIELDS.contains(field(item)) || USER_FIELDS.contains(field(item)));
+  }
+
+  static List<Fields> changesOfUsers(Fields fields) {
+    return fields.elements(ITEMS).stream()
+        .filter(item -> USER_FIELDS.contains(field(item)))
+        .toList();
   }
 
   /** Returns the last changelog item for each changed field, keyed by the field's id. */
   static Map<String, Fields> transitions(Fields fields) {
     Map<String, Fields> items = new LinkedHashMap<>();
     fields.elements(ITEMS).forEach(item -> items.put(field(item), item));
+    items.keySet().retainAll(FIELDS);
     return items;
   }
 

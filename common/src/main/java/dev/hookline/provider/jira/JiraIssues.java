@@ -27,7 +27,6 @@ final class JiraIssues {
     issue.fields: issuetype.name issuetype.subtask issuetype.hierarchyLevel
     issue.fields: priority.name resolution.name
     issue.fields: status.id status.name status.statusCategory.key parent.key parent.fields.summary
-    issue.fields: assignee assignee.accountId assignee.key assignee.name
     """);
 
   private JiraIssues() {}

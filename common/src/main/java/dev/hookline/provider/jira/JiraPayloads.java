@@ -101,7 +101,7 @@ final class JiraPayloads {
     paths.addAll(PROJECT_IDS);
     paths.addAll(PROJECT_KEYS);
     actorPaths(eventType).forEach(user -> paths.addAll(JiraAccounts.paths(user)));
-    paths.addAll(JiraAccounts.paths(JiraCredits.CREATOR));
+    JiraAccounts.OF_ISSUE.forEach(user -> paths.addAll(JiraAccounts.paths(user)));
     Optional.ofNullable(MAIN_OBJECTS.get(eventType)).ifPresent(paths::add);
     paths.addAll(JiraEventTimes.TABLE.paths(eventType));
     paths.addAll(JiraEntities.TABLE.paths(eventType));

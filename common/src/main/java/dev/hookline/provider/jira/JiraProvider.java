@@ -2,6 +2,7 @@ package dev.hookline.provider.jira;
 
 import dev.hookline.config.Secret;
 import dev.hookline.model.ModelObject;
+import dev.hookline.provider.Actor;
 import dev.hookline.provider.Delivery;
 import dev.hookline.provider.EventKey;
 import dev.hookline.provider.ExtractedEvent;
@@ -93,6 +94,11 @@ public final class JiraProvider extends HubSignatureProvider {
   @Override
   public List<EventKey> importKeys(String eventType, Fields fields) {
     return JiraKeys.read(eventType, fields);
+  }
+
+  @Override
+  public List<Actor> namedAccounts(Fields fields) {
+    return JiraAccounts.named(fields);
   }
 
   @Override

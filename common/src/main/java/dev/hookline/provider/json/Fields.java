@@ -250,8 +250,14 @@ public final class Fields {
     return elements == null ? List.of() : elements.kept;
   }
 
-  /** Returns the given field of each of the array's {@link #elements}, read with {@link #id}. */
+  /**
+   * Returns the given field of each of the array's {@link #elements} that has it, read with {@link
+   * #id}.
+   */
   public List<String> values(String array, String field) {
-    return elements(array).stream().map(element -> element.id(field)).toList();
+    return elements(array).stream()
+        .map(element -> element.id(field))
+        .filter(value -> !value.isEmpty())
+        .toList();
   }
 }

@@ -101,10 +101,7 @@ final class PullRequestEvents {
     pullRequest.putArray("labels").addAll(node.at("/labels/nodes").valueStream().toList());
     pullRequest
         .putArray("assignees")
-        .addAll(
-            node.path("assignees").findValues("databaseId").stream()
-                .map(id -> object("id", id))
-                .toList());
+        .addAll(node.at("/assignees/nodes").valueStream().map(GraphQlAccounts::account).toList());
     pullRequest.set("additions", node.get("additions"));
     pullRequest.set("deletions", node.get("deletions"));
     pullRequest.set("changed_files", node.get("changedFiles"));

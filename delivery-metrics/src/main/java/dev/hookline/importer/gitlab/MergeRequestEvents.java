@@ -128,7 +128,7 @@ final class MergeRequestEvents {
 
   private void emit(JsonNode user, ObjectNode attributes) {
     project.emit(
-        TYPE, time(attributes, "/updated_at"), user, object("object_attributes", attributes));
+        TYPE, time(attributes, "/updated_at"), user, ProjectIssues.payload(listed, attributes));
   }
 
   void addBranch(PullRequestBranches branches) {

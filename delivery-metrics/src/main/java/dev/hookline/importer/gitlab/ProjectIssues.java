@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
@@ -59,7 +60,18 @@ final class ProjectIssues {
             "due_date", issue.path("due_date"),
             "moved_to_id", issue.path("moved_to_id"),
             "is_duplicate", issue.path("_links").hasNonNull("closed_as_duplicate_of")));
-    return object("object_attributes", attributes);
+    return payload(issue, attributes);
+  }
+
+  /** Returns a payload with the given attributes and the assignees of an issue or merge request. */
+  static ObjectNode payload(JsonNode listed, ObjectNode attributes) {
+    List<ObjectNode> assignees =
+        listed
+            .path("assignees")
+            .valueStream()
+            .map(user -> object("id", user.path("id"), "username", user.path("username")))
+            .toList();
+    return object("object_attributes", attributes, "assignees", assignees);
   }
 
   /** Converts a type such as {@code test_case} to its name in webhooks, {@code Test Case}. */

@@ -297,7 +297,7 @@ final class FactQueries {
   Map<String, String> loginsOf(List<ResultRow> reviews, String source) {
     String query =
         """
-        SELECT person, min(login) AS first_login FROM v_accounts
+        SELECT person, minIf(login, login <> '') AS first_login FROM v_accounts
         WHERE org = {org:String} AND source = {source:String} AND person IN {keys:Array(String)}
         GROUP BY person
         """;

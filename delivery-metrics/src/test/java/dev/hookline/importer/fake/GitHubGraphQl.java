@@ -192,12 +192,7 @@ public final class GitHubGraphQl {
             pull.path("labels").valueStream().map(label -> copy(label).retain("name")).toList()));
     node.set(
         "assignees",
-        object(
-            "nodes",
-            pull.path("assignees")
-                .valueStream()
-                .map(user -> object("databaseId", user.get("id")))
-                .toList()));
+        object("nodes", pull.path("assignees").valueStream().map(user -> account(user)).toList()));
     node.set("mergedBy", account(pull.path("merged_by")));
     node.set(
         "commits",

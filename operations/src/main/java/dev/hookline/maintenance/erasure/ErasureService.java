@@ -83,7 +83,7 @@ public final class ErasureService implements AutoCloseable {
    * The version of the {@link Scrubber}'s matching rules. Change it together with the rules, so
    * that the worker sweeps the old rows again.
    */
-  private static final String RULES_VERSION = "3";
+  private static final String RULES_VERSION = "4";
 
   private final ClickHouseClient writer;
   private final ErasureStore store;

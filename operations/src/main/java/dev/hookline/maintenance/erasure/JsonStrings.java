@@ -11,8 +11,10 @@ import com.fasterxml.jackson.databind.node.TextNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Applies a function to a value, or to each of its strings if the value is JSON. */
 final class JsonStrings {
@@ -28,6 +30,13 @@ final class JsonStrings {
           .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
           .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
           .build();
+
+  /**
+   * The fields for which an item of Jira's changelog holds users in its {@link #CHANGED_VALUES}.
+   */
+  private static final Set<String> USER_FIELDS = Set.of("assignee", "reporter");
+
+  private static final Set<String> CHANGED_VALUES = Set.of("from", "fromString", "to", "toString");
 
   /**
    * Maps a string to its replacement. The string's {@link FieldRole} is computed only on demand.
@@ -61,7 +70,7 @@ final class JsonStrings {
     if (!document.isContainerNode()) {
       return replacer.apply(value, role);
     }
-    JsonNode replaced = new JsonStrings(replacer, withNumbers).replaceIn(document, false);
+    JsonNode replaced = new JsonStrings(replacer, withNumbers).replaceIn(document, null);
     return replaced.equals(document) ? value : replaced.toString();
   }
 
@@ -81,16 +90,16 @@ final class JsonStrings {
     return key.equals("organization") || object.path("type").asText().equals("Organization");
   }
 
-  private JsonNode replaceIn(JsonNode node, boolean inOrganisation) {
+  /** Replaces the strings of a node. Without a {@code knownRole}, their path decides their role. */
+  private JsonNode replaceIn(JsonNode node, @Nullable FieldRole knownRole) {
     if (node.isTextual() || (withNumbers && node.isNumber())) {
-      Supplier<FieldRole> role =
-          () -> inOrganisation ? FieldRole.RESERVED : FieldRole.ofJsonValue(path);
+      Supplier<FieldRole> role = () -> knownRole != null ? knownRole : FieldRole.ofJsonValue(path);
       // A string can hold JSON itself, such as the payload of a deployment.
       String replaced = replace(node.asText(), role, replacer, withNumbers);
       return replaced.equals(node.asText()) ? node : TextNode.valueOf(replaced);
     } else if (node.isArray()) {
       return JSON.createArrayNode()
-          .addAll(node.valueStream().map(element -> replaceIn(element, inOrganisation)).toList());
+          .addAll(node.valueStream().map(element -> replaceIn(element, knownRole)).toList());
     }
     return node.isObject() ? replaceProperties(node) : node;
   }
@@ -108,11 +117,17 @@ final class JsonStrings {
   private JsonNode replaceProperties(JsonNode object) {
     boolean isOrganisation =
         isOrganisation(path.isEmpty() ? "" : path.get(path.size() - 1), object);
+    boolean isChangeOfUser =
+        USER_FIELDS.contains(object.path("fieldId").asText(object.path("field").asText()));
     ObjectNode replaced = JSON.createObjectNode();
     for (Map.Entry<String, JsonNode> property : object.properties()) {
       String key = replacer.apply(property.getKey(), () -> roleOfKey(property.getKey()));
       path.add(property.getKey());
-      replaced.set(key, replaceIn(property.getValue(), isOrganisation));
+      FieldRole role = isOrganisation ? FieldRole.RESERVED : null;
+      if (isChangeOfUser && CHANGED_VALUES.contains(property.getKey())) {
+        role = FieldRole.PERSON;
+      }
+      replaced.set(key, replaceIn(property.getValue(), role));
       path.remove(path.size() - 1);
     }
     return replaced;

@@ -84,6 +84,7 @@ class ScrubberTest {
         "open the main door, src/main/java, actions/checkout@main, main: fix",
         "{'state':'open','ref':'refs/heads/main','base':{'ref':'main','label':'acme:main'},'labels':[{'name':'open'}]}",
         "{'user':{'login':'«main»','html_url':'https://github.com/«main»'},'pusher':{'name':'«main»'}}",
+        "{'items':[{'field':'assignee','fromString':'«Main»'},{'field':'status','toString':'Open'}]}",
         "{'repo':{'full_name':'main/shop'},'author':{'name':'Main Street'}}",
         "{'organization':{'login':'main'},'owner':{'login':'main','type':'Organization'}}",
         "https://example.com/main https://github.com/main/shop @main/client 7+«main»@users.noreply.github.com",
