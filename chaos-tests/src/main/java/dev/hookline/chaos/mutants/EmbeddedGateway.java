@@ -1,5 +1,6 @@
 package dev.hookline.chaos.mutants;
 
+import dev.hookline.chaos.stack.Wait;
 import dev.hookline.config.Secret;
 import dev.hookline.config.Settings;
 import dev.hookline.contract.WebhookRecord;
@@ -19,7 +20,6 @@ import dev.hookline.outbox.OutboxConfig;
 import dev.hookline.provider.github.GitHubProvider;
 import dev.hookline.secrets.OrganisationConfig;
 import dev.hookline.secrets.WebhookSecret;
-import dev.hookline.standalone.traffic.Polling;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Clock;
@@ -98,7 +98,7 @@ final class EmbeddedGateway implements AutoCloseable {
 
   private static String topicId(GatewayConfig.Kafka kafka) {
     try (TopicMonitor topic = new TopicMonitor(kafka)) {
-      return Polling.await("the topic's id", START_TIMEOUT)
+      return new Wait("the topic's id", START_TIMEOUT)
           .until(topic::topicId, Optional::isPresent)
           .orElseThrow();
     }

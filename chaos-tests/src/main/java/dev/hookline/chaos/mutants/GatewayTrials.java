@@ -1,6 +1,7 @@
 package dev.hookline.chaos.mutants;
 
 import dev.hookline.chaos.checker.Violation;
+import dev.hookline.chaos.stack.Wait;
 import dev.hookline.clients.kafka.KafkaConfig;
 import dev.hookline.clients.kafka.TopicSetup;
 import dev.hookline.clients.kafka.WebhookLog;
@@ -15,7 +16,6 @@ import dev.hookline.standalone.servers.redis.RedisServer;
 import dev.hookline.standalone.traffic.DeliverySpec;
 import dev.hookline.standalone.traffic.DeliverySpec.Expectation;
 import dev.hookline.standalone.traffic.HistoryLog;
-import dev.hookline.standalone.traffic.Polling;
 import dev.hookline.standalone.traffic.Sender;
 import dev.hookline.standalone.traffic.SenderHistory;
 import dev.hookline.testsupport.proxy.FaultyProxy;
@@ -42,6 +42,7 @@ final class GatewayTrials {
   private static final int DELIVERIES_BEFORE_CUT = 3;
   private static final int DELIVERIES_DURING_CUT = 5;
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
+  private static final Duration RESPONSE_TIMEOUT = Duration.ofMinutes(5);
 
   /** One gateway under test, with its own organisation and sender. */
   private static final class Setup {
@@ -110,13 +111,16 @@ final class GatewayTrials {
     proxy.cut();
     List<CompletableFuture<Boolean>> deliveriesDuringCut =
         setups.stream().flatMap(setup -> send(setup, DELIVERIES_DURING_CUT, random)).toList();
-    Polling.await("all deliveries to be attempted, and all sends to time out", TIMEOUT)
+    new Wait("all deliveries to be attempted, and all sends to time out", TIMEOUT)
         .until(
             () ->
                 setups.stream()
-                    .allMatch(
+                    .filter(
                         setup ->
-                            isAttempted(setup.log.history()) && setup.gateway.isProducerIdle()));
+                            !isAttempted(setup.log.history()) || !setup.gateway.isProducerIdle())
+                    .map(setup -> setup.org + " is still sending")
+                    .toList(),
+            List::isEmpty);
     proxy.pass();
     join(deliveriesDuringCut);
   }
@@ -141,7 +145,9 @@ final class GatewayTrials {
   }
 
   private static void join(List<CompletableFuture<Boolean>> deliveries) {
-    CompletableFuture.allOf(deliveries.toArray(CompletableFuture[]::new)).join();
+    new Wait("the number of unanswered deliveries to be 0", RESPONSE_TIMEOUT)
+        .until(() -> deliveries.stream().filter(sent -> !sent.isDone()).count(), open -> open == 0);
+    deliveries.forEach(CompletableFuture::join);
   }
 
   /** Runs the correct job on one gateway's records, and checks the result. */

@@ -1,14 +1,12 @@
 package dev.hookline.chaos.nemesis;
 
+import dev.hookline.chaos.stack.Wait;
 import dev.hookline.clients.flink.FlinkResult;
-import dev.hookline.standalone.traffic.Polling;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
-import org.awaitility.core.ConditionTimeoutException;
 
 /**
  * Waits for a precondition or an effect of a fault, and throws {@link FaultHadNoEffectException} on
@@ -32,20 +30,21 @@ public final class Await {
    */
   static <T> T value(String description, Duration timeout, Callable<Optional<T>> query)
       throws FaultHadNoEffectException, InterruptedException {
-    AtomicReference<String> lastError = new AtomicReference<>("");
+    Wait wait = new Wait(description, timeout);
     try {
-      return Polling.await(description, timeout)
-          .ignoreExceptionsMatching(
-              e -> {
-                lastError.set(": " + e.getMessage());
-                return e instanceof IOException || e instanceof RuntimeException;
-              })
-          .until(query, Optional::isPresent)
-          .orElseThrow();
-    } catch (ConditionTimeoutException e) {
-      throw new FaultHadNoEffectException(
-          "timed out after %d s waiting for %s%s"
-              .formatted(timeout.toSeconds(), description, lastError));
+      return wait.untilPresent(
+          () -> {
+            try {
+              Optional<T> result = query.call();
+              wait.saw("that it has not happened");
+              return result;
+            } catch (IOException | RuntimeException e) {
+              wait.saw(e);
+              return Optional.empty();
+            }
+          });
+    } catch (Wait.TimedOutException e) {
+      throw new FaultHadNoEffectException(e.getMessage());
     }
   }
 

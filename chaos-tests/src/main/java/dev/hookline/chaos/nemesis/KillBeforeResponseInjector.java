@@ -1,11 +1,11 @@
 package dev.hookline.chaos.nemesis;
 
 import dev.hookline.chaos.stack.ChaosStack;
+import dev.hookline.chaos.stack.Wait;
 import dev.hookline.clients.kafka.OffsetRanges;
 import dev.hookline.clients.kafka.WebhookLog;
 import dev.hookline.standalone.servers.ManagedService;
 import dev.hookline.standalone.traffic.HistoryLog;
-import dev.hookline.standalone.traffic.Polling;
 import dev.hookline.testsupport.proxy.FaultyProxy;
 import java.net.HttpURLConnection;
 import java.nio.charset.StandardCharsets;
@@ -17,7 +17,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
-import org.awaitility.core.ConditionTimeoutException;
 
 /**
  * Kills a gateway after it has written a record to Kafka, but before it has responded to the
@@ -109,11 +108,11 @@ final class KillBeforeResponseInjector implements FaultInjector.OneShot {
     try {
       AtomicReference<OffsetRanges> previous = new AtomicReference<>();
       OffsetRanges startOffsets =
-          Polling.await("earlier records to arrive", Await.TIMEOUT)
+          new Wait("earlier records to arrive", Await.TIMEOUT)
               .until(log::now, offsets -> offsets.equals(previous.getAndSet(offsets)));
       long expected = startOffsets.size() + BURST_RECORDS;
       OffsetRanges endOffsets =
-          Polling.await("a burst of records", BURST_TIMEOUT)
+          new Wait("a burst of records", BURST_TIMEOUT)
               .until(log::now, offsets -> offsets.size() >= expected);
       Map<Integer, OffsetRanges.Range> burst = new HashMap<>();
       startOffsets
@@ -123,7 +122,7 @@ final class KillBeforeResponseInjector implements FaultInjector.OneShot {
                   burst.put(
                       id, new OffsetRanges.Range(range.to(), endOffsets.ranges().get(id).to())));
       return Optional.of(new OffsetRanges(burst));
-    } catch (ConditionTimeoutException e) {
+    } catch (Wait.TimedOutException e) {
       kafka.pass();
       return Optional.empty();
     }

@@ -2,11 +2,13 @@ package dev.hookline.chaos.nemesis;
 
 import dev.hookline.chaos.checker.DataLoss;
 import dev.hookline.chaos.stack.ChaosStack;
+import dev.hookline.chaos.stack.Wait;
 import dev.hookline.standalone.traffic.HistoryLog;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -16,6 +18,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /** Injects faults into a stack, verifies that each took effect, and heals them. */
 public final class Nemesis {
@@ -25,6 +28,9 @@ public final class Nemesis {
    * job.
    */
   private static final Duration HEAL_TIMEOUT = Duration.ofMinutes(7);
+
+  /** The timeout for all steps of an injector together, each of which has a shorter one. */
+  private static final Duration STEPS_TIMEOUT = Duration.ofMinutes(30);
 
   private final InjectorFactory injectors;
   private final HistoryLog history;
@@ -50,9 +56,18 @@ public final class Nemesis {
     try {
       List<Future<FaultResult>> running =
           faults.stream().map(fault -> threads.submit(() -> run(fault))).toList();
+      Duration longest = Collections.max(faults.stream().map(Fault::duration).toList());
+      new Wait("the faults to be injected and healed", longest.plus(STEPS_TIMEOUT))
+          .until(
+              () ->
+                  IntStream.range(0, faults.size())
+                      .filter(i -> !running.get(i).isDone())
+                      .mapToObj(i -> faults.get(i).kind().label() + " in progress")
+                      .toList(),
+              List::isEmpty);
       List<FaultResult> results = new ArrayList<>();
       for (Future<FaultResult> future : running) {
-        results.add(future.get()); // each step of an injector has a timeout
+        results.add(future.get());
       }
       return results;
     } catch (ExecutionException e) {
@@ -64,8 +79,9 @@ public final class Nemesis {
 
   private static void shutDown(ExecutorService threads) throws InterruptedException {
     threads.shutdownNow();
-    if (!threads.awaitTermination(HEAL_TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
-      throw new IllegalStateException("a fault was not healed within " + HEAL_TIMEOUT);
+    Wait wait = new Wait("the faults to be healed", HEAL_TIMEOUT);
+    if (!wait.during(() -> threads.awaitTermination(HEAL_TIMEOUT.toSeconds(), TimeUnit.SECONDS))) {
+      throw new IllegalStateException(wait.timeoutMessage());
     }
   }
 

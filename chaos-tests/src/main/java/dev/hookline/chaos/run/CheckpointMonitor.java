@@ -40,6 +40,10 @@ final class CheckpointMonitor implements AutoCloseable {
         .min(Comparator.naturalOrder());
   }
 
+  String describeLatest() {
+    return seen.isEmpty() ? "no checkpoint" : "one that began at " + seen.last().triggeredAt();
+  }
+
   Optional<Long> latestStateBytes() {
     return seen.isEmpty() ? Optional.empty() : Optional.of(seen.last().stateBytes());
   }

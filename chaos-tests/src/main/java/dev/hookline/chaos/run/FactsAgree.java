@@ -5,6 +5,7 @@ import dev.hookline.application.ApplicationProgress;
 import dev.hookline.application.AuditCheck;
 import dev.hookline.chaos.checker.DrainedInTime;
 import dev.hookline.chaos.checker.Violation;
+import dev.hookline.chaos.stack.Wait;
 import dev.hookline.clients.Sleeper;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.progress.WaitBudget;
@@ -32,11 +33,9 @@ final class FactsAgree {
     }
     Instant now = application.progress(clickHouse).readAt();
     WaitBudget waits = new WaitBudget(timeout, Sleeper.SYSTEM);
-    AuditCheck.Result result =
-        application
-            .auditCheck()
-            .get()
-            .run(new AuditCheck.Request(clickHouse, now, waits, 0, step -> {}));
+    Wait wait = new Wait("the worker to update the facts", timeout);
+    AuditCheck.Request request = new AuditCheck.Request(clickHouse, now, waits, 0, wait::saw);
+    AuditCheck.Result result = wait.during(() -> application.auditCheck().get().run(request));
     if (result.unsettled().isPresent()) {
       return List.of(new Violation(DrainedInTime.NAME, "facts", result.unsettled().get()));
     }

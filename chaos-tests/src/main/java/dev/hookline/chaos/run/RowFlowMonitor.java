@@ -1,18 +1,16 @@
 package dev.hookline.chaos.run;
 
 import dev.hookline.chaos.stack.ChaosStack;
+import dev.hookline.chaos.stack.Wait;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.config.Periodic;
 import dev.hookline.contract.Topics;
-import dev.hookline.standalone.traffic.Polling;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.Map;
-import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
-import org.awaitility.core.ConditionTimeoutException;
 
 /**
  * Polls ClickHouse to record when new rows arrive from each Kafka partition. The times come from
@@ -37,7 +35,7 @@ final class RowFlowMonitor implements AutoCloseable {
 
   private final ScheduledExecutorService poller = Executors.newSingleThreadScheduledExecutor();
   private final RowFlow flow = new RowFlow(Topics.DEFAULT_PARTITIONS);
-  private final Map<Integer, Long> counts = new HashMap<>();
+  private final Map<Integer, Long> counts = new ConcurrentHashMap<>();
 
   /** Starts polling if the stack runs on simulated hosts, and otherwise does nothing. */
   RowFlowMonitor(ChaosStack stack) {
@@ -66,15 +64,17 @@ final class RowFlowMonitor implements AutoCloseable {
 
   /**
    * Waits until rows from every partition arrive again, and returns how long after {@code start}
-   * that was. Returns empty after the timeout.
+   * that was.
+   *
+   * @throws Wait.TimedOutException after the timeout
    */
-  Optional<Duration> awaitFlow(Instant start, Duration timeout) {
-    try {
-      return Polling.await("rows of each partition", timeout)
-          .until(() -> flow.timeUntilFlowing(start, Instant.now()), Optional::isPresent);
-    } catch (ConditionTimeoutException e) {
-      return Optional.empty();
-    }
+  Duration awaitFlow(Instant start, Duration timeout) {
+    Wait wait = new Wait("new rows from each partition", timeout);
+    return wait.untilPresent(
+        () -> {
+          wait.saw("rows by partition " + counts);
+          return flow.timeUntilFlowing(start, Instant.now());
+        });
   }
 
   @Override

@@ -17,15 +17,14 @@ import dev.hookline.chaos.nemesis.Nemesis;
 import dev.hookline.chaos.stack.BreakableView;
 import dev.hookline.chaos.stack.ChaosStack;
 import dev.hookline.chaos.stack.StackPlan;
+import dev.hookline.chaos.stack.Wait;
 import dev.hookline.chaos.tables.TablesReader;
 import dev.hookline.chaos.workload.ChaosWorkload;
 import dev.hookline.clients.Sleeper;
-import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.clients.kafka.WebhookLog;
 import dev.hookline.clients.progress.JobProgress;
 import dev.hookline.standalone.servers.ManagedService;
 import dev.hookline.standalone.traffic.HistoryLog;
-import dev.hookline.standalone.traffic.Polling;
 import dev.hookline.standalone.traffic.Sender;
 import dev.hookline.standalone.traffic.SenderHistory;
 import dev.hookline.standalone.traffic.Traffic;
@@ -42,7 +41,6 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import org.awaitility.core.ConditionTimeoutException;
 
 /**
  * Runs one schedule: sends deliveries under faults, waits for the job to catch up, and checks
@@ -138,7 +136,9 @@ final class ScheduleRun {
       attempt("injecting faults", () -> injectFaults(start, rows));
       sleepUntil(start.plus(schedule.minTraffic()));
       traffic.stop();
-      int abandoned = traffic.awaitResponses(RESPONSE_TIMEOUT);
+      int abandoned =
+          new Wait("a final response to each delivery", RESPONSE_TIMEOUT)
+              .during(() -> traffic.awaitResponses(RESPONSE_TIMEOUT));
       if (abandoned > 0) {
         progress.accept(abandoned + " deliveries got no final response");
       }
@@ -206,13 +206,18 @@ final class ScheduleRun {
    */
   private Optional<Duration> awaitRecovery(List<FaultResult> faults) {
     Instant start = Collections.max(faults.stream().map(FaultResult::recoveryStart).toList());
+    Wait wait = new Wait("a checkpoint that began after " + start, RECOVERY_TIMEOUT);
     try {
-      return Polling.await("a checkpoint", RECOVERY_TIMEOUT)
-          .until(() -> monitored.checkpoints().recoveryTime(start), Optional::isPresent);
-    } catch (ConditionTimeoutException e) {
+      return Optional.of(
+          wait.untilPresent(
+              () -> {
+                wait.saw(monitored.checkpoints().describeLatest());
+                return monitored.checkpoints().recoveryTime(start);
+              }));
+    } catch (Wait.TimedOutException e) {
       List<String> kinds = faults.stream().map(fault -> fault.fault().kind().label()).toList();
-      String text = "no checkpoint completed within " + RECOVERY_TIMEOUT.toSeconds() + " s";
-      result.violations.add(new Violation("RecoveredInTime", String.join(" with ", kinds), text));
+      result.violations.add(
+          new Violation("RecoveredInTime", String.join(" with ", kinds), e.getMessage()));
       return Optional.empty();
     }
   }
@@ -226,22 +231,23 @@ final class ScheduleRun {
     String kinds =
         String.join(" with ", faults.stream().map(fault -> fault.fault().kind().label()).toList());
     FaultResult last = Collections.max(faults, Comparator.comparing(FaultResult::recoveryStart));
-    Optional<Duration> time = rows.awaitFlow(last.recoveryStart(), RECOVERY_TIMEOUT);
-    if (time.isEmpty()) {
-      String text = "a partition got no row within " + RECOVERY_TIMEOUT.toSeconds() + " s";
-      result.violations.add(new Violation("RecoveredInTime", kinds, text));
+    Duration time;
+    try {
+      time = rows.awaitFlow(last.recoveryStart(), RECOVERY_TIMEOUT);
+    } catch (Wait.TimedOutException e) {
+      result.violations.add(new Violation("RecoveredInTime", kinds, e.getMessage()));
       return;
     }
     boolean fromInjection = last.recoveryStart().isBefore(last.healedAt());
     String text =
         "rows flowed again %d s after the %s"
-            .formatted(time.get().toSeconds(), fromInjection ? "injection" : "healing");
+            .formatted(time.toSeconds(), fromInjection ? "injection" : "healing");
     progress.accept(kinds + ": " + text);
     if (faults.size() == 1 && last.tookEffect()) {
-      result.rowsFlowSeconds.put(kinds, time.get().toMillis() / 1000.0);
+      result.rowsFlowSeconds.put(kinds, time.toMillis() / 1000.0);
       if (fromInjection
           && last.fault().kind().isLong()
-          && time.get().compareTo(last.fault().duration()) > 0) {
+          && time.compareTo(last.fault().duration()) > 0) {
         result.violations.add(
             new Violation("RecoveredInTime", kinds, "only when it was healed, " + text));
       }
@@ -305,25 +311,29 @@ final class ScheduleRun {
    * Waits until the worker's continuous audit confirms that the data is complete up to the given
    * time, and records a violation on a timeout.
    */
-  private void awaitWorkersAudit(Instant until) throws InterruptedException {
-    Sql passed =
-        Sql.of(
-                """
-                SELECT 1 FROM v_audits
-                WHERE continuous AND complete_until >= {until:DateTime64(3, 'UTC')}""")
-            .bind("until", until);
+  private void awaitWorkersAudit(Instant until) {
+    String sql =
+        "SELECT ifNull(toUnixTimestamp64Milli(max(complete_until)), 0) FROM v_audits WHERE continuous";
     try {
-      Polling.await("the worker's audit", DRAIN_TIMEOUT)
-          .pollInterval(Duration.ofSeconds(1))
-          .until(() -> !stack.sql().text(passed, "TSV").isBlank());
+      new Wait("the worker's audit to be complete until " + until, DRAIN_TIMEOUT)
+          .pollingEvery(Duration.ofSeconds(1))
+          .until(
+              () -> Instant.ofEpochMilli(Long.parseLong(stack.sql().text(sql, "TSV").strip())),
+              complete -> complete.toEpochMilli() >= until.toEpochMilli());
       progress.accept("the worker's audit passed");
-    } catch (ConditionTimeoutException e) {
-      result.violations.add(new Violation("RecoveryAudited", "worker", "no audit passed in time"));
+    } catch (Wait.TimedOutException e) {
+      result.violations.add(new Violation("RecoveryAudited", "worker", e.getMessage()));
     }
   }
 
   private static void sleepUntil(Instant time) throws InterruptedException {
-    TimeUnit.MILLISECONDS.sleep(Duration.between(Instant.now(), time).toMillis());
+    Duration left = Duration.between(Instant.now(), time);
+    new Wait("the next step of the schedule", left)
+        .during(
+            () -> {
+              TimeUnit.MILLISECONDS.sleep(left.toMillis());
+              return time;
+            });
   }
 
   /**
@@ -331,6 +341,7 @@ final class ScheduleRun {
    * or a description of what was still missing at the timeout.
    */
   private Optional<String> awaitDrain() throws InterruptedException {
+    Wait wait = new Wait("the job to write all records", DRAIN_TIMEOUT);
     try (WebhookLog topic = stack.openLog()) {
       JobWaiter waiter =
           new JobWaiter(
@@ -338,8 +349,8 @@ final class ScheduleRun {
               () -> stack.sql().text(ROW_COUNTS, "TSV").strip(),
               Sleeper.SYSTEM,
               MAX_FLUSH_DELAY,
-              step -> {});
-      return waiter.await(topic.now(), DRAIN_TIMEOUT)
+              wait::saw);
+      return wait.during(() -> waiter.await(topic.now(), DRAIN_TIMEOUT))
           ? Optional.empty()
           : Optional.of(waiter.reason());
     }

@@ -3,8 +3,8 @@ package dev.hookline.chaos.run;
 import dev.hookline.chaos.checker.Observations;
 import dev.hookline.chaos.checker.PaymentsAgree;
 import dev.hookline.chaos.checker.Violation;
+import dev.hookline.chaos.stack.Wait;
 import dev.hookline.chaos.workload.ChaosWorkload;
-import dev.hookline.clients.Sleeper;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
 import java.time.Duration;
@@ -39,18 +39,20 @@ final class TypedRowsAgree {
    * the timeout passes, because the worker fills them asynchronously. Call it only after the job
    * has caught up with Kafka.
    */
-  static List<Violation> check(ClickHouseClient reader, Observations observed, Duration timeout)
-      throws InterruptedException {
-    long deadline = System.nanoTime() + timeout.toNanos();
+  static List<Violation> check(ClickHouseClient reader, Observations observed, Duration timeout) {
     Supplier<List<Violation>> violations =
         () ->
             Stream.concat(
                     compare(read(reader), observed).stream(),
                     PaymentsAgree.check(reader, observed).stream())
                 .toList();
-    boolean agree =
-        Sleeper.SYSTEM.pollUntil(deadline, Duration.ofSeconds(1), () -> violations.get().isEmpty());
-    return agree ? List.of() : violations.get();
+    try {
+      return new Wait("the typed table and its aggregates to agree with what was sent", timeout)
+          .pollingEvery(Duration.ofSeconds(1))
+          .until(violations::get, List::isEmpty);
+    } catch (Wait.TimedOutException e) {
+      return violations.get();
+    }
   }
 
   private static List<Row> read(ClickHouseClient reader) {

@@ -7,7 +7,6 @@ import dev.hookline.chaos.tables.MergeBlocker;
 import dev.hookline.clients.Connections;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.flink.FlinkClient;
-import dev.hookline.clients.flink.FlinkResult;
 import dev.hookline.clients.kafka.KafkaConfig;
 import dev.hookline.clients.kafka.TopicSetup;
 import dev.hookline.clients.kafka.WebhookLog;
@@ -115,7 +114,7 @@ public final class ChaosStack implements AutoCloseable {
       stack.startGatewaysAndWorker();
       stack.awaitJob();
       return stack;
-    } catch (RuntimeException e) {
+    } catch (Exception e) { // A wait that is interrupted throws an undeclared exception.
       CloseInReverse.after(e, stack.opened);
       throw e;
     }
@@ -243,10 +242,9 @@ public final class ChaosStack implements AutoCloseable {
 
   /** Waits until all tasks of the job run. */
   public void awaitJob() {
-    FlinkResult<FlinkClient.Job> running = FlinkResult.await(JOB_TIMEOUT, flink::runningJob);
-    if (running.value().isEmpty()) {
-      throw new StandaloneException("the job is not running: " + running.reason());
-    }
+    new Wait("the job to run", JOB_TIMEOUT)
+        .pollingEvery(Duration.ofMillis(250))
+        .until(flink::runningJob, running -> running.value().isPresent());
   }
 
   /** Returns the gateways' webhook addresses, in the order of their numbers. */
