@@ -47,9 +47,10 @@ public final class GitHubAppApi {
         "PATCH", "/app/hook/config", failures -> body, (config, failures) -> config.isObject());
   }
 
-  /** Returns the logins of up to 100 accounts in which the App is installed and not suspended. */
+  /** Returns the logins of the accounts in which the App is installed and not suspended. */
   public List<String> installedIn() {
-    return firstPage("/app/installations").stream()
+    return client
+        .list("/app/installations?per_page=100", "", ApiResponse::nextPage)
         .filter(installation -> !installation.hasNonNull("suspended_at"))
         .map(installation -> installation.at("/account/login").asText())
         .toList();
@@ -57,7 +58,11 @@ public final class GitHubAppApi {
 
   /** Returns the last 100 delivery attempts of the App's webhook, newest first. */
   public List<JsonNode> deliveries() {
-    return firstPage("/app/hook/deliveries");
+    return client
+        .get("/app/hook/deliveries?per_page=100", JsonNode::isArray)
+        .body()
+        .valueStream()
+        .toList();
   }
 
   /** Asks GitHub to redeliver an entry of {@link #deliveries}. */
@@ -69,9 +74,5 @@ public final class GitHubAppApi {
   /** Returns GitHub's time. It is the local time until the first response. */
   public Instant now() {
     return client.now();
-  }
-
-  private List<JsonNode> firstPage(String path) {
-    return client.get(path + "?per_page=100", JsonNode::isArray).body().valueStream().toList();
   }
 }

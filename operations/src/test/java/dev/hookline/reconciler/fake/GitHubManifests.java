@@ -27,10 +27,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 import org.apache.hc.client5.http.classic.methods.HttpPost;
 import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
 
@@ -127,7 +129,7 @@ public final class GitHubManifests implements AutoCloseable {
   private Map<String, Handler> appRoutes() {
     return Map.of(
         "GET /app/installations",
-        request -> reply(request, installed ? List.of(installation()) : List.of()),
+        request -> reply(request, api.page(request, installations())),
         "GET /orgs/{org}/installation",
         request -> reply(request.status(installed ? 200 : 404), installation()),
         "POST /app/installations/{id}/access_tokens",
@@ -153,6 +155,14 @@ public final class GitHubManifests implements AutoCloseable {
           deliver(old.path("event").asText(), old.path("guid").asText());
           reply(request.status(202), object());
         });
+  }
+
+  /** Returns the owner's installation, if there is one, behind a full page of others. */
+  private Stream<JsonNode> installations() {
+    JsonNode other = object("id", 12, "account", object("login", "someone-else"));
+    return Stream.concat(
+        Collections.nCopies(100, other).stream(),
+        installed ? Stream.of(installation()) : Stream.empty());
   }
 
   private JsonNode installation() {

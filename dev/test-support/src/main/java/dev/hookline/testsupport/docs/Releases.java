@@ -3,11 +3,13 @@ package dev.hookline.testsupport.docs;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
+import java.lang.module.ModuleDescriptor.Version;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -29,13 +31,15 @@ public record Releases(Path root) {
   }
 
   /**
-   * Lists the directories in {@code dev/releases}, each of which is named after a version.
+   * Lists the directories in {@code dev/releases}, each of which is named after a version, oldest
+   * first.
    *
    * @throws IllegalStateException if there is none
    */
   public List<Path> directories() throws IOException {
     List<Path> releases = list(root.resolve("dev/releases"));
     releases.removeIf(path -> !Files.isDirectory(path));
+    releases.sort(Comparator.comparing(path -> Version.parse(path.getFileName().toString())));
     if (releases.isEmpty()) {
       throw new IllegalStateException("dev/releases has no release: restore it from git");
     }

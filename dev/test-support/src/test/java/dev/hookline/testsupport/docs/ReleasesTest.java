@@ -27,6 +27,15 @@ class ReleasesTest {
   }
 
   @Test
+  void releasesAreOrderedByTheirNumbers() throws IOException {
+    write("dev/releases/0.10.0/migrations.sha256", "");
+    write("dev/releases/0.9.0/migrations.sha256", "");
+    assertThat(new Releases(root).directories())
+        .map(release -> release.getFileName().toString())
+        .containsExactly("0.9.0", "0.10.0", "1.0.0");
+  }
+
+  @Test
   void aMigrationMayFollowTheReleasedOnes() throws IOException {
     write("sql/V003__c.sql", "new");
     assertThat(new Releases(root).validateMigrations("sql")).isEmpty();

@@ -5,6 +5,7 @@ import dev.hookline.standalone.servers.MissingPrerequisiteException;
 import dev.hookline.standalone.servers.debian.DebianPackage;
 import dev.hookline.standalone.servers.process.Executables;
 import java.io.IOException;
+import java.lang.module.ModuleDescriptor.Version;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
@@ -68,10 +69,10 @@ record PostgresProgram(Path root, Path bin) {
     }
     try (Stream<Path> directories = Files.list(versions)) {
       return directories
-          .map(version -> version.resolve("bin"))
-          .filter(bin -> Files.exists(bin.resolve("initdb")))
-          .max(Comparator.naturalOrder())
-          .map(bin -> new PostgresProgram(root, bin));
+          .filter(directory -> Character.isDigit(directory.getFileName().toString().charAt(0)))
+          .filter(directory -> Files.exists(directory.resolve("bin/initdb")))
+          .max(Comparator.comparing(directory -> Version.parse(directory.getFileName().toString())))
+          .map(directory -> new PostgresProgram(root, directory.resolve("bin")));
     }
   }
 

@@ -22,6 +22,15 @@ class PostgresProgramTest {
     assertThat(find().bin()).isEqualTo(downloaded);
   }
 
+  @Test
+  void usesTheNewestInstalledVersion() throws IOException {
+    install("usr/lib/postgresql/9.6/bin");
+    install("usr/lib/postgresql/old/bin");
+    Path newest = install("usr/lib/postgresql/15/bin");
+
+    assertThat(find().bin()).isEqualTo(newest);
+  }
+
   private PostgresProgram find() throws IOException {
     return PostgresProgram.find(
         root,
