@@ -17,7 +17,7 @@ LEFT JOIN
 (
     SELECT source, entity_id, max(toNullable(payload_time)) AS reopened_at
     FROM v_events
-    WHERE org = {org:String} AND payload_time > now() - INTERVAL 30 DAY
+    WHERE org = {org:String} AND payload_time >= now() - INTERVAL 30 DAY
         AND (event_type = 'incident.reopened' OR (event_type IN ('issues', 'issue', 'work_item') AND action = 'reopened'))
     GROUP BY source, entity_id
 ) AS reopenings USING (source, entity_id)

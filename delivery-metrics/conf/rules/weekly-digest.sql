@@ -54,7 +54,7 @@ FROM
     UNION DISTINCT SELECT owner FROM owners
     UNION DISTINCT SELECT arrayJoin(teams) FROM v_changes
         WHERE org = {org:String} AND merged_at BETWEEN due_at - INTERVAL 4 WEEK AND due_at
-    UNION DISTINCT SELECT arrayJoin(teams) FROM v_review_queue(at = now()) WHERE org = {org:String} AND waiting_since < due_at
+    UNION DISTINCT SELECT arrayJoin(teams) FROM v_review_queue(at = now()) WHERE org = {org:String} AND waiting_since < toDateTime64(due_at, 3)
 ) AS all_teams
 LEFT JOIN
 (

@@ -22,7 +22,7 @@ FROM
         lagInFrame(fails) OVER (PARTITION BY source, repo_id, workflow ORDER BY finished_at, run_id, attempt) AS failed_before
     FROM v_workflow_runs
     WHERE org = {org:String} AND conclusion IN ('success', 'failure', 'timed_out') AND event NOT LIKE 'pull_request%'
-        AND started_at > now() - INTERVAL 90 DAY
+        AND started_at >= now() - INTERVAL 90 DAY
         -- Only the default branch counts, which is known from the pushed commits.
         AND (source, repo_id, branch) IN (
             SELECT source, repo_id, branch FROM commits WHERE org = {org:String} AND on_default_branch)

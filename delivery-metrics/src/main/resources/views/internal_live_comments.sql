@@ -3,7 +3,7 @@
 -- delivery-metrics/docs/digest-and-comments.md#comments has the conditions.
 CREATE VIEW ${database}.internal_live_comments AS
 WITH
-    now() - INTERVAL 2 DAY AS oldest,
+    now64(3) - INTERVAL 2 DAY AS oldest,
     -- Imported deployments get no comment. A deployment counts as reported by a webhook if its provider has webhooks,
     -- and no imported events, within a minute of it.
     webhook_minutes AS

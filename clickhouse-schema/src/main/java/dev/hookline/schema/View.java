@@ -47,7 +47,7 @@ public record View(String name, Kind kind, String clauses, String select, String
   private static final Pattern TABLE_PROJECTION =
       Pattern.compile(
           "(?s)(?:WITH [^\n]+\n)?(?:SELECT \\* FROM \\(\\s+)?"
-              + "SELECT\\s+\\*(?: EXCEPT \\(([\\w, ]+)\\))?(?: REPLACE \\([\\w ]+\\))?(?:,.+)?"
+              + "SELECT\\s+\\*(?: EXCEPT \\(([\\w, ]+)\\))?(?: REPLACE \\([\\w ()]+\\))?(?:,.+)?"
               + "\\sFROM \\$\\{database}\\.(\\w+) FINAL(?: WHERE [^\n]+\\s+UNION ALL\\s.+)?");
   private static final Pattern EXAMPLE = Pattern.compile("(?m)^-- Call it as (.+)");
   private static final Pattern COMMENT_LINE = Pattern.compile("(?m)^[ \t]*--.*\n?");

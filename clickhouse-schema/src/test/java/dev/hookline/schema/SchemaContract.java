@@ -93,6 +93,17 @@ public abstract class SchemaContract {
         .containsExactly("0 268435456", "10000 268435456");
   }
 
+  /** Such an index loses rows: see docs/read/views.md#filters-on-a-time. */
+  @Test
+  void noMinmaxIndexIsOnADateTime64Column() {
+    String indexes =
+        """
+        SELECT table, name FROM system.data_skipping_indices
+        WHERE database = currentDatabase() AND type = 'minmax' AND (table, expr) IN (
+            SELECT table, name FROM system.columns WHERE database = currentDatabase() AND type LIKE '%DateTime64%')""";
+    assertThat(database().rows(indexes)).isEmpty();
+  }
+
   /** ClickHouse keeps no columns for a view with parameters. */
   @Test
   void everyColumnHasAComment() {

@@ -51,7 +51,7 @@ public final class FindingScheduler {
           LEFT JOIN (
               SELECT org, sum(events) AS events FROM events_by_hour
               WHERE NOT startsWith(source, 'custom-')
-                  AND (source = 'git' OR hour < toStartOfHour({now:DateTime64(3, 'UTC')}) - INTERVAL 1 HOUR)
+                  AND (source = 'git' OR hour <= toStartOfHour({now:DateTime64(3, 'UTC')}) - INTERVAL 2 HOUR)
               GROUP BY org) AS history USING (org)
           WHERE (org, history.events) NOT IN (
               SELECT org, findings.past_events FROM findings FINAL

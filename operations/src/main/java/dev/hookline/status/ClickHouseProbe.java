@@ -44,7 +44,7 @@ final class ClickHouseProbe {
       SELECT count() AS rows, greatest(0, ifNull(dateDiff('second', newest, now64(3)), 0)) AS age,
         (SELECT count() FROM internal_events_unmerged WHERE payload_size > 1024 * 1024) AS too_large,
         (SELECT count() FROM internal_events_unmerged
-          WHERE received_at > now() - INTERVAL 7 DAY AND event_time_source = 'future') AS future_events,
+          WHERE received_at >= now() - INTERVAL 7 DAY AND event_time_source = 'future') AS future_events,
         (SELECT count() FROM v_rejected_events WHERE state = 'open') AS rejects,
         (SELECT count() FROM v_rejected_events WHERE state = 'open' AND reason = 'identity_conflict') AS conflicts,
         (SELECT arraySort(groupUniqArray(5)(org || '/' || source)) FROM v_rejected_events

@@ -22,7 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.Function;
 
 /**
  * Makes the users' tables match the files of a folder. The typed tables come first, then their
@@ -73,11 +72,10 @@ public final class UserTableMigrator {
         Map<String, Path> files = yamlFiles(folder);
         aggregates.dropRollupsExcept(files.keySet(), folder);
         Map<String, Path> rollups = applyTypedTables(folder, files, typed);
-        applyAggregates(
-            typed.shownTables(), rollups, name -> files.getOrDefault(name, path), aggregates);
+        applyAggregates(typed.shownTables(), rollups, path, files, aggregates);
         applyDerivedTables(folder, derived);
       } else {
-        applyAggregates(typed.shownTables(), Map.of(), name -> path, aggregates);
+        applyAggregates(typed.shownTables(), Map.of(), path, Map.of(), aggregates);
       }
     } catch (IOException | HooklineException e) {
       refuse(path, path.toString(), e);
@@ -134,14 +132,15 @@ public final class UserTableMigrator {
   private void applyAggregates(
       List<TypedTable> tables,
       Map<String, Path> rollups,
-      Function<String, Path> fileOfTable,
+      Path folder,
+      Map<String, Path> files,
       AggregateMigrator migrator) {
     tables.stream()
         .filter(TypedTable::hasKey)
         .forEach(
             table ->
                 attempt(
-                    fileOfTable.apply(table.name()),
+                    files.getOrDefault(table.name(), folder),
                     table.name() + TypedTable.CURRENT,
                     () -> migrator.applyState(table)));
     rollups.forEach(
@@ -151,6 +150,7 @@ public final class UserTableMigrator {
                 () ->
                     migrator.applyRollup(
                         name, Settings.load(file, RollupFile.class, Map.of()), file, tables)));
+    attempt(folder, "a rollup of 0.6.0", () -> migrator.upgradeRollups(tables));
     for (String view : migrator.dropObsolete(tables)) {
       reportError(
           view

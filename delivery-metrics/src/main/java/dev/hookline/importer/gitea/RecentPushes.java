@@ -26,18 +26,18 @@ final class RecentPushes {
   private static final String NEW_PUSHES =
       """
       SELECT repo_id, event_id, ref AS branch, on_default_branch, pushed_at, before_sha, after_sha, commit_count
-      FROM %s AND org = {org:String} AND source = 'gitea' AND pushed_at > now() - INTERVAL 7 DAY
+      FROM %s AND org = {org:String} AND source = 'gitea' AND pushed_at >= now() - INTERVAL 7 DAY
           AND NOT is_tag AND NOT deleted""";
   private static final String NEW_COMMITS =
       """
       SELECT event_id, position, sha, authored_at, pushed_at
-      FROM %s AND org = {org:String} AND source = 'gitea' AND pushed_at > now() - INTERVAL 7 DAY
+      FROM %s AND org = {org:String} AND source = 'gitea' AND pushed_at >= now() - INTERVAL 7 DAY
           AND NOT startsWith(event_id, {prefix:String})""";
   private static final String FETCHED =
       """
       SELECT substring(event_id, length({prefix:String}) + 1) FROM normalized_events
       WHERE org = {org:String} AND source = 'gitea' AND event_type = {type:String}
-          AND received_at > now() - INTERVAL 8 DAY""";
+          AND received_at >= now() - INTERVAL 8 DAY""";
 
   private record CommitKey(String eventId, long position) {}
 

@@ -124,7 +124,7 @@ class SearchIT {
         SELECT 'large', concat('e', toString(number)), concat('d', toString(number)), now() - number * 200 AS at, at
         FROM numbers(200000) SETTINGS materialize_skip_indexes_on_insert = 0""",
         "TSV");
-    for (String index : List.of("by_event_id", "by_delivery_id", "by_received_at")) {
+    for (String index : List.of("by_event_id", "by_delivery_id", "by_receipt")) {
       writer.text("ALTER TABLE normalized_events MATERIALIZE INDEX " + index, "TSV");
     }
     String running =

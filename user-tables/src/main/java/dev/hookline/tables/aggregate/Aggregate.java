@@ -1,7 +1,9 @@
 package dev.hookline.tables.aggregate;
 
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_DEFAULT;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hookline.clients.HooklineException;
@@ -16,8 +18,13 @@ import org.jspecify.annotations.Nullable;
  * @param name of the analyst's view, without the database
  * @param input the typed table as it was defined when the aggregate was created
  * @param rollup null for a current state
+ * @param format 0 if 0.6.0 created it
  */
-public record Aggregate(String name, TypedTable input, @Nullable Rollup rollup) {
+public record Aggregate(
+    String name, TypedTable input, @Nullable Rollup rollup, @JsonInclude(NON_DEFAULT) int format) {
+  /** Raising it gives each aggregate a new table, which {@code migrate} builds. */
+  static final int FORMAT = 1;
+
   /**
    * Starts the names of all tables that belong to aggregates. The analyst cannot read {@code
    * typed_*}.

@@ -48,7 +48,7 @@ public final class AggregateMigrator {
 
   /** Stores the current state of a table with a key, unless it is stored for this definition. */
   public void applyState(TypedTable table) {
-    install(new Aggregate(table.name() + TypedTable.CURRENT, table, null), "");
+    install(new Aggregate(table.name() + TypedTable.CURRENT, table, null, Aggregate.FORMAT), "");
   }
 
   /**
@@ -69,8 +69,27 @@ public final class AggregateMigrator {
                             .formatted(
                                 tables.stream().map(TypedTable::name).toList(), file.from())));
     install(
-        new Aggregate(name, input, new RollupValidator(client, input).validate(file)),
+        new Aggregate(
+            name, input, new RollupValidator(client, input).validate(file), Aggregate.FORMAT),
         path.toString());
+  }
+
+  /**
+   * Rebuilds the rollups that still have an earlier format, because their file is invalid or
+   * elsewhere.
+   *
+   * @param tables the typed tables that are not hidden
+   */
+  public void upgradeRollups(List<TypedTable> tables) {
+    List<AggregateView> views = AggregateCatalog.views(client);
+    for (Aggregate old : AggregateCatalog.list(client)) {
+      if (old.format() < Aggregate.FORMAT && tables.contains(old.input())) {
+        Aggregate upgraded = new Aggregate(old.name(), old.input(), old.rollup(), Aggregate.FORMAT);
+        views.stream()
+            .filter(view -> view.isRollup() && view.storedName().equals(old.storedName()))
+            .forEach(view -> install(upgraded, view.file()));
+      }
+    }
   }
 
   /**

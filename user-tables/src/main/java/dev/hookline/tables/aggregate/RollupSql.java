@@ -28,7 +28,9 @@ final class RollupSql implements AggregateSql {
    *
    * <p>The checksum ties the stored values to the rows from which they were computed. The audit
    * cannot compare the values themselves, because a sum of floats or a quantile depends on the
-   * order of the rows.
+   * order of the rows. It hashes no text, because that depends on the session's settings.
+   *
+   * <p>{@code identity} keeps the user's condition from the sorting key, which could lose rows.
    */
   private static final String CREATE_QUERY =
       """
@@ -38,9 +40,9 @@ final class RollupSql implements AggregateSql {
           sum(_input_hash) + ${hash_of_groups} AS checksum
       FROM (
           SELECT org, _start, count() AS _events, max(_received_at) AS _last_received,
-              sum(cityHash64(toString(tuple(${inputs})))) AS _input_hash, tuple(%s) AS _group
+              sum(cityHash64(tuple(${inputs}))) AS _input_hash, tuple(%s) AS _group
           FROM (SELECT *, ${window} AS _start FROM (%s) WHERE ${may_be_in_chunk} AND ${in_chunk})
-          WHERE %s GROUP BY ${keys})
+          WHERE identity(%s) GROUP BY ${keys})
       GROUP BY org, _start""";
 
   private static final String IN_CHUNK =
@@ -88,14 +90,7 @@ final class RollupSql implements AggregateSql {
     // ClickHouse analyses the view in each refresh, which takes longer with each column.
     Map<String, String> columns = TypedViews.columns(aggregate.input());
     columns.keySet().retainAll(List.of(("event_time " + values + rollup.where()).split("\\W+")));
-    String inputs =
-        columns.keySet().stream()
-            .map(
-                name ->
-                    name.equals("event_time")
-                        ? "toUnixTimestamp64Milli(event_time)"
-                        : "`" + name + "`")
-            .collect(Collectors.joining(", "));
+    String inputs = "`" + String.join("`, `", columns.keySet()) + "`";
     columns.put("_received_at", "_stored.received_at");
     Sql template =
         Sql.of(CREATE_QUERY)
@@ -105,10 +100,11 @@ final class RollupSql implements AggregateSql {
                 "keys",
                 Stream.concat(Stream.of("org", "_start"), groupBy.stream())
                     .collect(Collectors.joining(", ")))
-            // ClickHouse prunes only by the plain function.
+            // The key prunes only by the plain function, and the skip index only by the column.
             .with(
                 "may_be_in_chunk",
-                "(%s OR event_time < '1970-02-01')".formatted(IN_CHUNK.formatted(plainWindow())))
+                "(%s AND event_time >= toDateTime64({first:UInt32}, 3) OR event_time < '1970-02-01')"
+                    .formatted(IN_CHUNK.formatted(plainWindow())))
             .with("in_chunk", IN_CHUNK.formatted("_start"));
     // The user's texts come last and in one pass, because they may look like a placeholder.
     return complete(template)
@@ -177,7 +173,7 @@ final class RollupSql implements AggregateSql {
         elements.add("g." + (i + 1));
       }
     }
-    return "cityHash64(arrayMap(g -> toString(tuple(%s)), groups))".formatted(elements);
+    return "cityHash64(arrayMap(g -> tuple(%s), groups))".formatted(elements);
   }
 
   private Sql complete(Sql statement) {

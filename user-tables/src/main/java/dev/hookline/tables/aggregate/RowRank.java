@@ -34,9 +34,10 @@ final class RowRank {
           SELECT ${key}, max(${time}) AS _deleted_at FROM ${table} FINAL
           WHERE ${deletes_without_version} AND ${objects} GROUP BY ALL) AS _deletions USING (${key})""";
 
+  /** A strict bound must be a DateTime64: see docs/read/views.md#filters-on-a-time. */
   private static final String IN_CHUNK =
       """
-      event_time >= toDateTime({first:UInt32}) AND event_time < toDateTime({last:UInt32} + 60)
+      event_time >= toDateTime64({first:UInt32}, 3) AND event_time < toDateTime64({last:UInt32} + 60, 3)
       AND (payload_time = 0 OR payload_time BETWEEN toDateTime({first:UInt32}) AND toDateTime({last:UInt32} + 60))""";
 
   private static final String OBJECTS_OF = "(${key}) IN (SELECT ${key} FROM ${table} WHERE %s)";

@@ -137,11 +137,7 @@ final class StateSql implements AggregateSql {
     for (TypedColumn column : table.shownColumns()) {
       columns.add(
           "%s AS `%s`"
-              .formatted(
-                  isKey(column)
-                      ? "toNullable(_state." + column.storedName() + ")"
-                      : valueOf(cell(column)),
-                  column.name()));
+              .formatted(isKey(column) ? keyValue(column) : valueOf(cell(column)), column.name()));
     }
     return liveObjects(columns.toString());
   }
@@ -177,6 +173,12 @@ final class StateSql implements AggregateSql {
         .mapToObj(slice -> id + " % " + slices + " = " + slice)
         .map(slice -> comparison.with("slice", slice).with("rows", rank.rowsOf(slice)))
         .toList();
+  }
+
+  /** Hides the sorting key if it would lose rows: see docs/read/views.md#filters-on-a-time. */
+  private static String keyValue(TypedColumn column) {
+    String value = "toNullable(_state." + column.storedName() + ")";
+    return column.type().startsWith("DateTime64") ? "identity(" + value + ")" : value;
   }
 
   private List<String> newest() {

@@ -31,13 +31,26 @@ public final class TypedTableMigrator {
           other_source LowCardinality(String),
           event_time DateTime64(3, 'UTC'), received_at DateTime64(3, 'UTC'), batch_position UInt16, action LowCardinality(String),
           version UInt128, readable Bool, unfit Nullable(String), %s,
-          INDEX by_received_at received_at TYPE minmax GRANULARITY 1,
-          INDEX by_event_time event_time TYPE minmax GRANULARITY 1)
+          INDEX %s, INDEX %s)
       ENGINE = ReplacingMergeTree(version) PARTITION BY toYYYYMM(payload_time)
       PRIMARY KEY (org, event_type, payload_time, event_id) ORDER BY (org, event_type, payload_time, event_id, other_source)
       SETTINGS enable_block_number_column = 1, min_free_disk_bytes_to_perform_insert = 268435456,
           merge_selector_enable_heuristic_to_remove_small_parts_at_right = 0
       COMMENT %s""";
+
+  /**
+   * A minmax index on the column itself would lose rows: see docs/read/views.md#filters-on-a-time.
+   */
+  private static final String TIME_INDEX =
+      "%s (toUnixTimestamp64Milli(%s), toDate(%<s)) TYPE minmax GRANULARITY 1";
+
+  private static final String BY_RECEIPT = TIME_INDEX.formatted("by_receipt", "received_at");
+  private static final String BY_TIME = TIME_INDEX.formatted("by_time", "event_time");
+
+  private static final String REPLACE_TIME_INDEXES =
+      """
+      ALTER TABLE %s DROP INDEX IF EXISTS by_received_at, DROP INDEX IF EXISTS by_event_time,
+          ADD INDEX IF NOT EXISTS %s, ADD INDEX IF NOT EXISTS %s, MATERIALIZE INDEX by_receipt, MATERIALIZE INDEX by_time""";
 
   /** ClickHouse can extend a sorting key only by a column that the same statement adds. */
   private static final String ADD_OTHER_SOURCE =
@@ -85,6 +98,9 @@ public final class TypedTableMigrator {
       List<String> columns = TypedTables.storedColumns(client, old);
       if (!columns.containsAll(TypedRowWriter.LATER_COLUMNS) || !columns.contains("unfit")) {
         execute(ADD_LATER_COLUMNS.formatted(stored(old)));
+      }
+      if (!definition(old).contains("INDEX by_time ")) {
+        execute(REPLACE_TIME_INDEXES.formatted(stored(old), BY_RECEIPT, BY_TIME));
       }
       if (oldViews.contains(old.name())) {
         views.install(old, "");
@@ -172,7 +188,11 @@ public final class TypedTableMigrator {
   private void create(TypedTable table) {
     execute(
         CREATE_TABLE.formatted(
-            stored(table), declarations("", table), Literals.of(TypedTables.comment(table))));
+            stored(table),
+            declarations("", table),
+            BY_RECEIPT,
+            BY_TIME,
+            Literals.of(TypedTables.comment(table))));
   }
 
   private void change(TypedTable old, TypedTable wanted) {
@@ -215,12 +235,7 @@ public final class TypedTableMigrator {
    * index that is no longer needed would keep the user from dropping its column.
    */
   private void indexKey(TypedTable table) {
-    String definition =
-        client.one(
-            Sql.of(
-                    "SELECT create_table_query FROM system.tables WHERE database = currentDatabase() AND name = {name:String}")
-                .bind("name", table.storedName()),
-            String.class);
+    String definition = definition(table);
     for (TypedColumn column : table.columns()) {
       String index = "by_" + column.storedName();
       boolean isNeeded =
@@ -268,6 +283,14 @@ public final class TypedTableMigrator {
 
   private Optional<TypedTable> find(String name) {
     return TypedTables.list(client).stream().filter(table -> table.name().equals(name)).findAny();
+  }
+
+  private String definition(TypedTable table) {
+    return client.one(
+        Sql.of(
+                "SELECT create_table_query FROM system.tables WHERE database = currentDatabase() AND name = {name:String}")
+            .bind("name", table.storedName()),
+        String.class);
   }
 
   private String stored(TypedTable table) {

@@ -4,11 +4,16 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.Literals;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.standalone.servers.ServerType;
+import dev.hookline.tables.TableComparison;
 import dev.hookline.tables.TableUpdater;
 import dev.hookline.tables.UserTables;
 import dev.hookline.tables.typed.OrdersTable;
+import dev.hookline.tables.typed.TypedTableAuditor;
+import dev.hookline.tables.typed.TypedTables;
 import dev.hookline.testsupport.junit.ServersExtension;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,6 +23,7 @@ import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -92,6 +98,81 @@ class RollupIT {
     }
     assertThat(shop.auditAggregates()).singleElement().asString().contains("revenue", "1 window");
     assertThat(read(columns)).isEmpty();
+  }
+
+  @Test
+  void noAuditDependsOnTheSettingsOfItsSession() throws IOException {
+    shop.apply(
+        OrdersTable.FILE
+            + """
+              due: {path: due, type: DateTime64(6), timeZone: Asia/Tokyo}
+              day: {path: due, type: Date}
+              price: {path: price, type: "Decimal(18, 4)"}
+              rate: {path: price, type: Float64}
+              paid: {path: paid, type: Bool}
+              tags: {path: "tags.*", type: String}
+            key: [due]
+            """);
+    shop.store(
+        "1",
+        """
+        {"cents": 0, "email": "o'hara \\" \\\\", "due": "2024-03-02 09:00:00.5", "price": 1.5, "paid": true, "tags": ["it's", null]}""");
+    shop.store("2", "{}");
+    follow(
+        FILE
+            + """
+              last_seen: max(event_time)
+              last_received: max(received_at)
+              seconds: max(toDateTime(cents))
+              in_zone: max(toTimeZone(due, 'America/Santiago'))
+              first_day: min(day)
+              total: sum(price)
+              not_finite: "[sum(rate) / 0, 0 / sum(cents), -0.0]"
+              all_tags: groupArrayArray(tags)
+              pair: any((email, event_time))
+              by_email: any(map(ifNull(email, ''), due))
+            groupBy: [paid, due]
+            """);
+    assertThat(read("total")).containsExactlyInAnyOrder("1.5", "NULL");
+
+    ClickHouseClient session =
+        shop.writer()
+            .withSettings(
+                Map.of(
+                    "session_timezone", "Asia/Kathmandu",
+                    "date_time_64_output_format_cut_trailing_zeros_align_to_groups_of_thousands",
+                        "1",
+                    "output_format_decimal_trailing_zeros", "1",
+                    "output_format_values_escape_quote_with_quote", "1",
+                    "bool_true_representation", "yes"));
+    assertThat(new OrdersTable(session, folder).auditAggregates()).isEmpty();
+    TypedTableAuditor auditor =
+        new TypedTableAuditor(
+            session,
+            TypedTables.list(session).get(0),
+            new TableComparison.Scope(Instant.now(), Optional.empty(), List.of()));
+    assertThat(auditor.compareRows().plus(auditor.compareValues()).examples()).isEmpty();
+  }
+
+  @Test
+  void aRollupOfTheLastReleaseIsBuiltAgainAlsoIfItsFileIsInvalid() throws IOException {
+    shop.store("1", "{\"cents\": 3}");
+    follow(FILE);
+    Aggregate current = AggregateCatalog.list(shop.writer()).get(0);
+    Aggregate old = Aggregate.parse(current.toJson().replaceFirst(",\"format\":\\d+", ""));
+    String view = shop.writer().text("SHOW CREATE migrated_own.revenue", "TSVRaw");
+    shop.run("RENAME TABLE %s TO %s".formatted(current.storedName(), old.storedName()));
+    shop.run(
+        "ALTER TABLE %s MODIFY COMMENT %s".formatted(old.storedName(), Literals.of(old.toJson())));
+    shop.run(
+        view.replace("CREATE", "CREATE OR REPLACE")
+            .replace(current.storedName(), old.storedName()));
+
+    assertThat(apply(FILE + "typo: 1")).contains("error", "rebuilt migrated_own.revenue");
+
+    assertThat(AggregateCatalog.list(shop.writer())).containsExactly(current);
+    assertThat(read("cents")).containsExactly("3");
+    assertThat(apply(FILE)).isEmpty();
   }
 
   @Test

@@ -5,9 +5,28 @@ import java.time.Instant;
 /**
  * An event of the shop.
  *
- * @param number is unique, and orders the events of one month by their time
+ * @param number is unique, and gives the events at one edge different milliseconds
  */
-record Order(int number, String org, int month, String type, Person person, Shape shape) {
+record Order(
+    int number, String org, int month, Edge edge, String type, Person person, Shape shape) {
+  /** Where in its month an event lies. Windows, partitions and indexes have their bounds there. */
+  enum Edge {
+    START_OF_MONTH(0),
+    END_OF_SECOND(900),
+    END_OF_MINUTE(59_400),
+    START_OF_MINUTE(60_000),
+    END_OF_HOUR(3_599_400),
+    START_OF_HOUR(3_600_000),
+    END_OF_MONTH(-100);
+
+    /** From the start of the month, or from its end if negative. */
+    final long millis;
+
+    Edge(long millis) {
+      this.millis = millis;
+    }
+  }
+
   /** The fields of a payload. The customer is an email address, and the key of the table. */
   enum Field {
     CUSTOMER,
@@ -43,7 +62,8 @@ record Order(int number, String org, int month, String type, Person person, Shap
   }
 
   Instant time() {
-    return Instant.parse("2024-0" + month + "-01T00:00:00Z").plusSeconds(number);
+    return Instant.parse("2024-0" + (edge.millis < 0 ? month + 1 : month) + "-01T00:00:00Z")
+        .plusMillis(edge.millis + number);
   }
 
   String partition() {
@@ -67,6 +87,6 @@ record Order(int number, String org, int month, String type, Person person, Shap
 
   @Override
   public String toString() {
-    return "e%d(%s %s %s %s %s)".formatted(number, org, partition(), type, person, shape);
+    return "e%d(%s %s %s %s %s)".formatted(number, org, time(), type, person, shape);
   }
 }

@@ -9,6 +9,7 @@ import java.util.SplittableRandom;
 final class StepGenerator {
   private static final int STEPS = 16;
 
+  private final long seed;
   private final SplittableRandom random;
   private final List<Order> orders = new ArrayList<>();
 
@@ -20,6 +21,7 @@ final class StepGenerator {
   private boolean hasErased;
 
   private StepGenerator(long seed) {
+    this.seed = seed;
     random = new SplittableRandom(seed);
     hasOneEvent = seed % 2 != 0;
   }
@@ -59,6 +61,7 @@ final class StepGenerator {
               orders.size(),
               oneIn(3) ? "globex" : "acme",
               1 + random.nextInt(3),
+              Order.Edge.values()[Math.floorMod(seed + orders.size(), Order.Edge.values().length)],
               oneIn(3) ? "refunded" : "paid",
               pick(List.of(Person.values())),
               pick(List.of(Order.Shape.values()))));

@@ -23,12 +23,14 @@ final class UsersXml {
   private static final Pattern CREATE_USER =
       Pattern.compile(
           "CREATE USER IF NOT EXISTS (\\w+) IDENTIFIED WITH sha256_hash BY '?(\\w+)'? SETTINGS (.+)");
+  private static final Pattern ADD_SETTINGS =
+      Pattern.compile("ALTER USER (\\w+) MODIFY SETTINGS (.+)");
   private static final Pattern GRANT =
       Pattern.compile("((?:GRANT|REVOKE) [\\w ,.*]+) (?:TO|FROM) (\\w+)");
   private static final Pattern SETTING =
       Pattern.compile("(\\w+)(?: = (\\d+))?(?: MIN (\\d+) MAX (\\d+)|( CONST))?");
 
-  private record User(String passwordHash, String settings, List<String> grants) {}
+  private record User(String passwordHash, List<String> settings, List<String> grants) {}
 
   private UsersXml() {}
 
@@ -42,7 +44,8 @@ final class UsersXml {
             + Template.read("clickhouse/V102__users.sql")
             + Template.read("clickhouse/V103__optional_grants_of_users.sql")
             + Template.read("clickhouse/V111__detached_parts_for_users.sql")
-            + Template.read("clickhouse/V113__typed_tables_for_users.sql");
+            + Template.read("clickhouse/V113__typed_tables_for_users.sql")
+            + Template.read("clickhouse/V116__no_pruning_by_statistics_for_users.sql");
     for (Password user : USERS) {
       sql =
           sql.replace(
@@ -52,7 +55,8 @@ final class UsersXml {
   }
 
   /**
-   * Converts CREATE USER, GRANT and REVOKE statements. Each user gets a profile of the same name.
+   * Converts CREATE USER, ALTER USER, GRANT and REVOKE statements. Each user gets a profile of the
+   * same name.
    *
    * @throws IllegalArgumentException for any other statement or clause
    */
@@ -62,7 +66,7 @@ final class UsersXml {
     parse(sql)
         .forEach(
             (name, user) -> {
-              profiles.append(element(name, profile(name, user.settings())));
+              profiles.append(element(name, profile(name, String.join(", ", user.settings()))));
               users.append(
                   element(
                       name,
@@ -78,9 +82,14 @@ final class UsersXml {
     for (String statement : sql.replaceAll("--.*", "").strip().split("\\s*;\\s*", 0)) {
       String line = statement.replaceAll("\\s+", " ");
       Matcher user = CREATE_USER.matcher(line);
+      Matcher added = ADD_SETTINGS.matcher(line);
       Matcher grant = GRANT.matcher(line);
       if (user.matches()) {
-        users.put(user.group(1), new User(user.group(2), user.group(3), new ArrayList<>()));
+        users.put(
+            user.group(1),
+            new User(user.group(2), new ArrayList<>(List.of(user.group(3))), new ArrayList<>()));
+      } else if (added.matches() && users.containsKey(added.group(1))) {
+        users.get(added.group(1)).settings().add(added.group(2));
       } else if (grant.matches() && users.containsKey(grant.group(2))) {
         users.get(grant.group(2)).grants().add(element("query", grant.group(1)));
       } else {
