@@ -2,9 +2,11 @@ package dev.hookline.cli.installation;
 
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.ClickHouseException;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.clients.kafka.TopicSetup;
 import dev.hookline.clients.kafka.WebhookLog;
+import dev.hookline.maintenance.erasure.RowRewrite;
 import dev.hookline.schema.MigrationReport;
 import dev.hookline.schema.MigrationSettings;
 import dev.hookline.schema.Migrator;
@@ -38,6 +40,7 @@ public final class InstallationMigrator {
    */
   public static Result apply(Installation installation) {
     List<String> done = new ArrayList<>();
+    completeErasures(installation);
     MigrationReport report = new Migrator(installation.migration()).migrate();
     Stream.concat(report.applied().stream(), report.appliedViews().stream())
         .forEach(file -> done.add("applied " + file + " to " + report.database()));
@@ -68,12 +71,22 @@ public final class InstallationMigrator {
         return Optional.empty();
       }
     }
-    // Use the migration user, because a container that only migrates may lack the writer's
-    // password.
-    MigrationSettings admin = installation.migration();
-    RecoveryState.DATABASE_LOST.store(
-        new ClickHouseClient(admin.endpoint(), admin.user(), admin.password(), admin.database()));
+    RecoveryState.DATABASE_LOST.store(migrationClient(installation));
     return RecoveryState.DATABASE_LOST.problem().map(Completeness::reason);
+  }
+
+  private static void completeErasures(Installation installation) {
+    try {
+      RowRewrite.completeCommitted(migrationClient(installation));
+    } catch (ClickHouseException e) {
+      // There is no database yet, or else the migration reports the cause with its advice.
+    }
+  }
+
+  /** A container that only migrates may lack the writer's password. */
+  private static ClickHouseClient migrationClient(Installation installation) {
+    MigrationSettings admin = installation.migration();
+    return new ClickHouseClient(admin.endpoint(), admin.user(), admin.password(), admin.database());
   }
 
   /**

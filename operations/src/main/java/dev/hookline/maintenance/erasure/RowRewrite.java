@@ -1,5 +1,6 @@
 package dev.hookline.maintenance.erasure;
 
+import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.ClickHouseException;
 import dev.hookline.clients.clickhouse.Replicas;
@@ -26,7 +27,7 @@ import java.util.stream.Collectors;
  * <p>Before a rewrite reads a row, it aborts the table's other uncommitted rewrites and completes
  * the committed ones. So neither a rerun after a kill nor a concurrent sweep copies a row twice.
  */
-final class RowRewrite {
+public final class RowRewrite {
 
   /** Matches the engines whose merges combine rows with the same key, changing their values. */
   private static final Pattern AGGREGATING_ENGINE =
@@ -38,6 +39,22 @@ final class RowRewrite {
   RowRewrite(ClickHouseClient writer, MergeTreeTable table) {
     this.writer = writer.withTimeout(PartitionMutation.MUTATION_TIMEOUT);
     this.table = table;
+  }
+
+  /**
+   * Completes the rewrites that a killed erasure has committed. Call it before a schema change,
+   * after which their copies would no longer fit the table.
+   *
+   * @throws HooklineException if one cannot be completed
+   */
+  public static void completeCommitted(ClickHouseClient writer) {
+    TableFailures failures = new TableFailures();
+    completeCommitted(writer, List.copyOf(MergeTreeTable.all(writer).values()), failures);
+    if (!failures.messages().isEmpty()) {
+      throw HooklineException.error(
+          "an interrupted erasure cannot be completed; remove the cause, and migrate again: "
+              + String.join("; ", failures.messages()));
+    }
   }
 
   /** Completes the committed rewrites of other sweeps, whether those were killed or still run. */

@@ -66,6 +66,19 @@ class RowRewriteIT {
   }
 
   @Test
+  void aKilledRewriteIsCompletedBeforeTheSchemaChanges() throws IOException {
+    createTable("MergeTree");
+    insertRows();
+    assertThat(sweep(sql -> !sql.contains("MOVE PARTITION"))).isFalse();
+
+    RowRewrite.completeCommitted(writer);
+    run("ALTER TABLE own ADD INDEX by_login login TYPE minmax");
+    erasures.sweepNew(step -> {});
+
+    assertErased("after a new index");
+  }
+
+  @Test
   void aKillBeforeEachWriteAndARerunChangeEachRowOnce() throws IOException {
     createTable("MergeTree");
     int kills = 0;

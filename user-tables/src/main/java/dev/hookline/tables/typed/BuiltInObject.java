@@ -91,9 +91,7 @@ record BuiltInObject(
     return path.isEmpty() ? field : path + "." + field;
   }
 
-  /**
-   * Returns the name of a field's column. Jira has most values of an issue under {@code fields}.
-   */
+  /** Returns the name of a field's column. Jira has most values of an issue under "fields". */
   static String nameOf(String field) {
     return SampledField.toSnakeCase(
         field.replace("fields.", "").replace("status.status", "status"));

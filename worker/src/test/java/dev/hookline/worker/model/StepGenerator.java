@@ -55,13 +55,14 @@ final class StepGenerator {
   }
 
   private Step send(int count) {
+    List<Order.Edge> edges = List.of(Order.Edge.values());
     for (int i = 0; i < count; i++) {
       orders.add(
           new Order(
               orders.size(),
               oneIn(3) ? "globex" : "acme",
               1 + random.nextInt(3),
-              Order.Edge.values()[Math.floorMod(seed + orders.size(), Order.Edge.values().length)],
+              edges.get(Math.floorMod(seed + orders.size(), edges.size())),
               oneIn(3) ? "refunded" : "paid",
               pick(List.of(Person.values())),
               pick(List.of(Order.Shape.values()))));
