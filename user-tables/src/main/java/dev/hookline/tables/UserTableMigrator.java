@@ -114,8 +114,7 @@ public final class UserTableMigrator {
         (name, file) -> {
           if (TableFolder.isRollup(file)) {
             rollups.put(name, file);
-          } else if (!Files.isRegularFile(file) || file.toFile().length() > 0) {
-            // A redirection such as "table draft > NAME.yaml" leaves an empty file if it fails.
+          } else if (!isFailedDraft(name, file)) {
             attempt(
                 file,
                 () ->
@@ -127,6 +126,13 @@ public final class UserTableMigrator {
         .filter(table -> !files.containsKey(table.name()))
         .forEach(table -> migrator.hide(table, folder));
     return rollups;
+  }
+
+  /** A redirection such as "table draft > NAME.yaml" leaves an empty file if it fails. */
+  private boolean isFailedDraft(String name, Path file) {
+    return Files.isRegularFile(file)
+        && file.toFile().length() == 0
+        && TypedTables.list(client).stream().noneMatch(table -> table.name().equals(name));
   }
 
   private void applyAggregates(
@@ -189,7 +195,7 @@ public final class UserTableMigrator {
               .formatted(subject, failure.code());
     } else {
       message =
-          "Not applied: %.600s. Correct or remove the file, and run 'hookline migrate'."
+          "Not applied: %.600s. Correct the file or undo the change, and run 'hookline migrate'."
               .formatted(error);
     }
     refused.putIfAbsent(file.toString(), message);

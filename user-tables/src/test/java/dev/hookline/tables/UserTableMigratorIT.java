@@ -211,6 +211,20 @@ class UserTableMigratorIT {
   }
 
   @Test
+  void anEmptyFileIsRefusedIfItHasATable() throws IOException {
+    Path file = Files.writeString(folder.resolve("sales.yaml"), "");
+    apply();
+    assertThat(refused()).isEmpty();
+
+    Files.writeString(file, "{source: github, columns: {n: {path: n, type: Int64}}}");
+    apply();
+    Files.writeString(file, "");
+    apply();
+
+    assertThat(refused()).singleElement().asString().contains("sales.yaml");
+  }
+
+  @Test
   void aRefreshKeepsNoOldCopy() {
     String paths =
         "SELECT arrayJoin(data_paths) FROM system.tables WHERE database = 'hookline_own' AND engine = 'MergeTree'";

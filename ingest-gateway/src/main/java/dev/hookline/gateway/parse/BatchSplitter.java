@@ -151,7 +151,7 @@ final class BatchSplitter {
   private void add(int start, boolean isInArray) throws IOException, EarlyResponse {
     if (requiresArray && !isInArray) {
       throw malformed(
-          "expected an array at '%s', which 'redact' needs. Send one, or correct 'each' in the description"
+          "expected an array at '%s', which 'redact' needs; send the events in that array, even if there is only one"
               .formatted(String.join(".", path)));
     }
     if (elements.size() == MAX_ELEMENTS) {

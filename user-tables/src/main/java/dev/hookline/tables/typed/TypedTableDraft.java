@@ -26,7 +26,7 @@ public final class TypedTableDraft {
   private static final String HEADER =
       """
       # A draft %s. See docs/read/typed-tables.md.
-      # Every analyst reads these columns. An erasure sets a String to NULL, unless it has 'keep: true'.""";
+      # Every analyst reads these columns. An erasure sets a String to NULL, or with 'keep: true' replaces only the name.""";
 
   /** The path of an id within the envelopes that senders put around an object. */
   private static final Pattern WRAPPED_ID =

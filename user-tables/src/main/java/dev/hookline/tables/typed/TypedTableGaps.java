@@ -39,7 +39,9 @@ final class TypedTableGaps {
             .mapToObj(i -> columns.get(i).name())
             .toList();
     if (!empty.isEmpty()) {
-      gaps.add("NULL in all rows, so check the path and the type: " + String.join(", ", empty));
+      gaps.add(
+          "no value in any row yet; if you expect one, check the path and the type: "
+              + String.join(", ", empty));
     }
     List<String> unfit = new MissingValueTracker(client, table).readAll().unfitColumns();
     if (!unfit.isEmpty()) {

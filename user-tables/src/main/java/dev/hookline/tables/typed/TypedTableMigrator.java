@@ -201,7 +201,7 @@ public final class TypedTableMigrator {
     TypedTable table = change.result(ignoresNullParents(wanted));
     for (TypedColumn column : change.removedColumns()) {
       report.accept(
-          "hid the column %s %s, which %s.yaml no longer has; to delete it: %s"
+          "hid the column %s %s, which %s.yaml no longer has with this type; to delete it: %s"
               .formatted(
                   column.name(),
                   column.displayType(),

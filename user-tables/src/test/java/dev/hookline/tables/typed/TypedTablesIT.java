@@ -250,7 +250,7 @@ class TypedTablesIT {
         "e1", "{\"cents\": 7, \"street\": \"Elm\", \"l\": [{\"n\": 1}, {\"n\": 2, \"m\": 2}]}");
     shop.store("e2", "{\"total\": 5, \"street\": \"1\"}");
     String file = OrdersTable.FILE + "  n: {path: l.*.n, type: Int64}\n";
-    assertThat(shop.apply(file)).contains("NULL in all rows", ": email, currency");
+    assertThat(shop.apply(file)).contains("no value in any row", ": email, currency");
 
     assertThat(shop.apply(file.replace("path: cents", "path: total")))
         .contains("error", "columns.cents.path", "1 value into NULL", "path: [total, cents]");
