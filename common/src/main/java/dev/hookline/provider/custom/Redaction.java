@@ -31,10 +31,11 @@ public final class Redaction {
 
   /**
    * Finds a plain key that was probably meant as another notation: a glob, a list, a quoted or
-   * escaped key, JSONPath, a JSON Pointer or a header. It would match nothing.
+   * escaped key, JSONPath, a JSON Pointer, SQL, an index from the end or a header. It would match
+   * nothing.
    */
   private static final Pattern OTHER_NOTATION =
-      Pattern.compile("(?i)[*,\"\\\\]|^['`/\\s]|['`\\s]$|^\\$$|^headers? ?:");
+      Pattern.compile("(?i)[*,;/>\"\\\\]|^['`\\s]|['`\\s]$|^([$#]|-\\d+)$|^headers? ?:");
 
   /**
    * A path into a CloudEvent's data removes all of this field, which cannot be redacted in part.

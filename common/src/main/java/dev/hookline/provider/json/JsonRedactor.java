@@ -30,7 +30,8 @@ import java.util.regex.Pattern;
  *   <li>{@code a.b} also matches the fields "a.b", "a[b]" and "a[b][c]", and the field {@code b} in
  *       each element of the array {@code a}.
  *   <li>{@code a.*}, {@code a.0} and {@code a.0.b} take a single value for an array of one element.
- *   <li>{@code a.b} removes a string {@code a} that may have fields encoded in it.
+ *   <li>{@code a.b} removes a string {@code a} unless it looks like an id, and {@code *.b} removes
+ *       a string that holds JSON.
  * </ul>
  */
 public final class JsonRedactor {
@@ -40,8 +41,10 @@ public final class JsonRedactor {
   /** Separates the keys in the name of a flattened field, such as "a.b" or "a[b]". */
   private static final Pattern SEPARATOR = Pattern.compile("[.\\[\\]]+");
 
-  /** Finds JSON, XML or a form in a string, and JSON or gzip in base64. */
-  private static final Pattern ENCODED_FIELDS = Pattern.compile("[{<=%]|^(eyJ|ewo|W3s|H4sI)");
+  /** Matches an id that stands for an object. The excluded starts are JSON and gzip in base64. */
+  private static final Pattern ID = Pattern.compile("(?!e[wy]|W[3wy]|H4sI)[\\w-]{0,100}");
+
+  private static final Pattern START_OF_JSON = Pattern.compile("[\\s\\[]*\\{\\s*\"");
 
   /**
    * The steps of a path that are still to be matched.
@@ -67,15 +70,16 @@ public final class JsonRedactor {
 
   public JsonRedactor(Collection<PayloadPath> paths) {
     for (PayloadPath path : paths) {
-      List<Step> steps = new ArrayList<>();
+      List<Step> byKeys = new ArrayList<>();
       for (Step step : path.steps()) {
-        if (step.kind() == Kind.PLAIN) { // user[email] may also mean user.email
-          SEPARATOR.splitAsStream(step.key()).forEach(key -> steps.add(new Step(key, Kind.PLAIN)));
-        } else {
-          steps.add(step);
+        if (step.isWildcard()) {
+          byKeys.add(step);
+        } else { // user[email] and ["user.email"] may also mean user.email
+          SEPARATOR.splitAsStream(step.key()).forEach(key -> byKeys.add(new Step(key, Kind.PLAIN)));
         }
       }
-      this.paths.add(new Rest(steps, false));
+      this.paths.add(new Rest(path.steps(), false));
+      this.paths.add(new Rest(byKeys, false));
     }
   }
 
@@ -182,12 +186,15 @@ public final class JsonRedactor {
   private static boolean isMatch(Rest rest, JsonToken token, RawJson value) {
     if (rest.steps().isEmpty()) {
       return true;
-    } else if (!rest.isNamed() || token.isStructStart()) {
+    } else if (token.isStructStart()) {
+      return false;
+    } else if (rest.isNamed() && rest.steps().size() == 1 && rest.selectsFirstElement()) {
+      return true;
+    } else if (token != JsonToken.VALUE_STRING) {
       return false;
     }
-    return (rest.steps().size() == 1 && rest.selectsFirstElement())
-        || (token == JsonToken.VALUE_STRING
-            && ENCODED_FIELDS.matcher(value.text(FieldReader.MAX_VALUE_BYTES)).find());
+    String text = value.text(FieldReader.MAX_VALUE_BYTES);
+    return rest.isNamed() ? !ID.matcher(text).matches() : START_OF_JSON.matcher(text).lookingAt();
   }
 
   /** Descends into a field by its whole name, and also by the keys in a flattened name. */

@@ -77,6 +77,11 @@ class SourceDescriptionTest {
           signature: token, id: i, time: t, redact: ['*']            | redact        | covers
           signature: token, id: i, redact: 'items[].a'               | redact        | such as data.id
           signature: token, id: i, redact: "tags['a.b']"             | redact        | such as data.id
+          signature: token, id: i, redact: "user/email"              | redact        | really named so
+          signature: token, id: i, redact: "items.#.email"           | redact        | really named so
+          signature: token, id: i, redact: "items.-1.email"          | redact        | really named so
+          signature: token, id: i, redact: "user->email"             | redact        | really named so
+          signature: token, id: i, redact: "email;phone"             | redact        | really named so
           signature: token, id: i, redact: 'tags[a.b]'               | redact        | such as data.id
           signature: token, id: i, redact: 'items[-1]'               | redact        | such as data.id
           signature: token, id: i, redact: 'tags."a.b"'              | redact        | write it as

@@ -23,7 +23,12 @@ class JsonRedactorTest {
           a.b       | {"a":[{"b":1},{"b":2}],"a.b":3}          | {"a":[{"b":null},{"b":null}],"a.b":null}
           a.1       | {"a":[1,2,3]}                            | {"a":[1,null,3]}
           a[0]      | {"a":[1,2,3]}                            | {"a":[null,2,3]}
-          ["a.b"]   | {"a":{"b":1},"a.b":2}                    | {"a":{"b":1},"a.b":null}
+          ["a.b"]   | {"a":{"b":1},"a.b":2}                    | {"a":{"b":null},"a.b":null}
+          t["a.b"]  | {"t.a.b":1,"t[a.b]":2}                   | {"t.a.b":null,"t[a.b]":null}
+          a.b       | {"a":"ew0KImIiOjF9","c":"x y"}           | {"a":null,"c":"x y"}
+          a.*.b     | {"a":"Wwp7ImIiOjF9XQ"}                   | {"a":null}
+          a.b       | {"a":"b\\nann@example.org"}              | {"a":null}
+          a.*.b     | {"a":{"k":"{\\"b\\":1}","l":"x y"}}      | {"a":{"k":null,"l":"x y"}}
           *.b       | {"a":"b=1","c":2}                        | {"a":"b=1","c":2}
           a.b       | {"a":"cus_1"}                            | {"a":"cus_1"}
           $set.A B  | {"$set":{"A B":"x"}}                     | {"$set":{"A B":null}}

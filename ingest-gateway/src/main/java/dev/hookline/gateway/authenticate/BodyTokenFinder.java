@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.zip.GZIPInputStream;
 
 /**
@@ -28,8 +29,10 @@ import java.util.zip.GZIPInputStream;
  */
 final class BodyTokenFinder {
 
-  /** A token is always found within this many bytes of either end of an inflated body. */
+  /** A token is found within this many bytes of either end of an inflated body. */
   static final int WINDOW_BYTES = 32 * 1024;
+
+  private static final int MAX_OCCURRENCES = 4;
 
   private BodyTokenFinder() {}
 
@@ -48,26 +51,35 @@ final class BodyTokenFinder {
     }
   }
 
-  /**
-   * Parses the body from the last occurrence of the field, as if an object began there. The field
-   * is at the top level if that object ends where the body does.
-   */
+  /** Tries the last few occurrences of the name, because a nested field or a value may have it. */
   private static Optional<String> searchEnd(Delivery delivery, String field) {
     try (InputStream json = open(delivery)) {
       String end = readEnd(json);
-      int start = end.lastIndexOf('"' + field + '"');
-      if (start < 0) {
-        return Optional.empty();
-      }
-      byte[] object = ("{" + end.substring(start)).getBytes(UTF_8);
-      try (JsonParser parser = parser(new ByteArrayInputStream(object), object.length)) {
-        Optional<String> token = readToken(parser, field);
-        while (!parser.getParsingContext().inRoot()) {
-          parser.nextToken();
-        }
-        return parser.nextToken() == null ? token : Optional.empty();
-      }
+      String name = '"' + field + '"';
+      return IntStream.iterate(
+              end.lastIndexOf(name), at -> at >= 0, at -> end.lastIndexOf(name, at - 1))
+          .limit(MAX_OCCURRENCES)
+          .mapToObj(at -> readIfTopLevel(end.substring(at), field))
+          .flatMap(Optional::stream)
+          .findFirst();
     } catch (IOException | StackOverflowError e) {
+      return Optional.empty();
+    }
+  }
+
+  /**
+   * Parses the rest of a body as if an object began there. Its first field is at the top level if
+   * that object ends where the body does.
+   */
+  private static Optional<String> readIfTopLevel(String rest, String field) {
+    byte[] object = ("{" + rest).getBytes(UTF_8);
+    try (JsonParser parser = parser(new ByteArrayInputStream(object), object.length)) {
+      Optional<String> token = readToken(parser, field);
+      while (!parser.getParsingContext().inRoot()) {
+        parser.nextToken();
+      }
+      return parser.nextToken() == null ? token : Optional.empty();
+    } catch (IOException e) {
       return Optional.empty();
     }
   }

@@ -151,7 +151,7 @@ final class BatchSplitter {
   private void add(int start, boolean isInArray) throws IOException, EarlyResponse {
     if (requiresArray && !isInArray) {
       throw malformed(
-          "expected an array at '%s', which 'redact' needs; send the events in that array, even if there is only one"
+          "expected an array at '%s', which 'redact' needs; send the events in that array, even a single one, or correct 'each' in your own description"
               .formatted(String.join(".", path)));
     }
     if (elements.size() == MAX_ELEMENTS) {

@@ -92,6 +92,13 @@ class BodyTokenFinderTest {
   }
 
   @Test
+  void aLaterUseOfTheNameDoesNotHideTheToken() throws IOException {
+    String start = "{" + field(MIB) + "," + TOKEN;
+    assertThat(status(gzip(start + ",\"b\":{\"api_key\":\"x\"},\"c\":\"api_key\"}")))
+        .isEqualTo(200);
+  }
+
+  @Test
   void deepNestingAndManyMembersAreRefused() throws IOException {
     assertThat(status(gzip("{\"a\":" + "[".repeat(20 * MIB)))).isEqualTo(401);
     assertThat(status(gzip("{" + field(MIB) + "," + TOKEN + ",\"a\":" + "[".repeat(30_000))))
