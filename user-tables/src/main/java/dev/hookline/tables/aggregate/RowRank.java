@@ -20,18 +20,25 @@ final class RowRank {
       """
       SELECT *, ${outlives_deletions} AS _is_alive, ${deletes} OR NOT _is_alive AS _clears,
           ${time} * 2 + _clears AS _time,
-          bitShiftLeft(toUInt128(_time * 65536 + ${type_position}), 60)
+          bitShiftLeft(toUInt128(${time_and_type}), 60)
               + toUInt64(toUnixTimestamp64Milli(received_at)) * 65536 + batch_position AS _order
       FROM (SELECT * FROM ${table} FINAL ${selection} AND ${types} AND ${has_key}) AS _rows ${deletions}""";
 
+  private static final String TIME_FIRST = "_time * 65536 + ${type_position}";
+
+  /** The times of two actions may come from different fields, so they cannot order one version. */
+  private static final String ACTION_FIRST =
+      "if(isNull(%s), " + TIME_FIRST + ", bitShiftLeft(toUInt64(${type_position}), 46) + _time)";
+
   /**
    * A deleting event often has only the id. Without a version it cannot be ranked among the other
-   * rows, so it removes all rows up to its time.
+   * rows, so it removes all rows up to its time. For an action that is the time of receipt, because
+   * its event time is that of an earlier change.
    */
   private static final String DELETIONS =
       """
       LEFT JOIN (
-          SELECT ${key}, max(${time}) AS _deleted_at FROM ${table} FINAL
+          SELECT ${key}, max(${deletion_time}) AS _deleted_at FROM ${table} FINAL
           WHERE ${deletes_without_version} AND ${objects} GROUP BY ALL) AS _deletions USING (${key})""";
 
   /** A strict bound must be a DateTime64: see docs/read/views.md#filters-on-a-time. */
@@ -51,6 +58,7 @@ final class RowRank {
   private final TypedTable table;
   private final Optional<TypedColumn> version;
   private final boolean hasDeletionsWithoutVersion;
+  private final boolean isActionFirst;
 
   RowRank(String database, TypedTable table) {
     this.database = database;
@@ -60,6 +68,7 @@ final class RowRank {
             .filter(name -> !name.isEmpty())
             .map(table::shownColumn);
     this.hasDeletionsWithoutVersion = version.isPresent() && !table.state().deletedBy().isEmpty();
+    this.isActionFirst = version.isPresent() && table.byAction();
   }
 
   /** Returns the stored columns that identify an object, starting with {@code org}. */
@@ -117,8 +126,17 @@ final class RowRank {
         : "event_id";
   }
 
-  /** Returns the parts that count before {@code _time}, whose lowest bit marks a deletion. */
-  List<String> versionParts() {
+  /** Returns the parts up to {@code _time}, whose lowest bit marks a deletion. */
+  List<String> partsUpToTime() {
+    List<String> parts = versionParts();
+    if (isActionFirst) {
+      parts.add("_order");
+    }
+    parts.add("_time");
+    return parts;
+  }
+
+  private List<String> versionParts() {
     List<String> parts = new ArrayList<>();
     if (hasDeletionsWithoutVersion) {
       parts.add("_deleted_at * 2 + _is_alive");
@@ -168,7 +186,9 @@ final class RowRank {
                 column ->
                     "least(event_time, ifNull(%s, event_time))".formatted(column.storedName()))
             .orElse("event_time");
+    String versionName = version.map(TypedColumn::storedName).orElse("");
     return Sql.of(RANKED_ROWS)
+        .with("time_and_type", isActionFirst ? ACTION_FIRST.formatted(versionName) : TIME_FIRST)
         .with("selection", selection)
         .with("deletions", hasDeletionsWithoutVersion ? DELETIONS : "")
         .with("objects", objects)
@@ -179,9 +199,8 @@ final class RowRank {
         .with(
             "outlives_deletions",
             hasDeletionsWithoutVersion ? rankOf(began) + " > _deleted_at" : "true")
-        .with(
-            "deletes_without_version",
-            "${deletes} AND isNull(" + version.map(TypedColumn::storedName).orElse("") + ")")
+        .with("deletes_without_version", "${deletes} AND isNull(" + versionName + ")")
+        .with("deletion_time", rankOf(table.byAction() ? "received_at" : "event_time"))
         .with("time", rankOf("event_time"))
         .with("table", database + "." + table.storedName())
         .with("row_key", table.rowKey())

@@ -12,7 +12,6 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 
 /**
  * The SQL of a current state. Its table has a row for each object, and merges keep what has the
@@ -182,9 +181,7 @@ final class StateSql implements AggregateSql {
   }
 
   private List<String> newest() {
-    return isByColumn
-        ? Stream.concat(rank.versionParts().stream(), Stream.of("_time")).toList()
-        : List.of("_clears");
+    return isByColumn ? rank.partsUpToTime() : List.of("_clears");
   }
 
   private String liveObjects(String columns) {

@@ -14,8 +14,7 @@ import java.util.stream.Stream;
  * An object of a built-in sender, from built-in-objects.yaml. A field is a path within the object,
  * or within the payload if it starts with a slash.
  *
- * @param types as in a {@link TypedTableFile}; each event type must also be listed without an
- *     action
+ * @param types as in a {@link TypedTableFile}
  * @param path where the payload has the object; by default the payload is the object
  * @param key fields; by default {@code id}
  * @param version a field, or an empty string
@@ -77,6 +76,10 @@ record BuiltInObject(
             .forEach(ordered::add);
       }
     }
+    wanted.stream()
+        .filter(type -> type.contains(".") && !ordered.contains(type))
+        .toList()
+        .forEach(type -> ordered.add(0, type));
     return ordered;
   }
 

@@ -2,29 +2,37 @@
 # settings. Without --object, a draft takes the first object in this file that has events.
 #
 # An object has only the event types that carry all of it. A comment's event has a copy of its issue, for example, but
-# that copy may lack fields, and the event's action is about the comment.
+# that copy may lack fields, and the event's action is about the comment. For that reason, no column holds a value
+# that other event types change, such as the number of comments.
+#
+# An object needs a version if GitHubEventTimes dates its changes by different fields, as closed_at can be earlier than
+# updated_at. Of closing and reopening within one second, closing wins, as in the views.
 
 github:
   pull_request:
-    types: [pull_request.opened, pull_request, pull_request.closed, pull_request.reopened]
+    types: [pull_request.opened, pull_request, pull_request.reopened, pull_request.closed]
+    version: updated_at
     path: pull_request
     columns:
       UInt64: [id, number, /repository.id]
       String: [/action, /repository.full_name, state, head.ref, head.sha, base.ref, merge_commit_sha, labels.*.name, milestone.title, user.type, author_association]
       Bool: [draft, merged, locked]
-      Int64: [commits, additions, deletions, changed_files, comments, review_comments]
+      Int64: [commits, additions, deletions, changed_files]
       DateTime: [created_at, updated_at, closed_at, merged_at]
     personal: [title, user.login, merged_by.login, assignees.*.login, requested_reviewers.*.login]
   issue:
-    types: [issues.opened, issues, issues.closed, issues.reopened]
+    # GitHub sends milestoned and demilestoned for pull requests too, so these actions and the milestone are left out.
+    types:
+      [issues.opened, issues.edited, issues.untyped, issues.typed, issues.unassigned, issues.assigned, issues.unlabeled,
+       issues.labeled, issues.unlocked, issues.locked, issues.reopened, issues.closed]
     # A transferred issue gets a new id.
     deletedBy: [issues.deleted, issues.transferred]
+    version: updated_at
     path: issue
     columns:
       UInt64: [id, number, /repository.id]
-      String: [/action, /repository.full_name, state, state_reason, type.name, labels.*.name, milestone.title, user.type, author_association]
+      String: [/action, /repository.full_name, state, state_reason, type.name, labels.*.name, user.type, author_association]
       Bool: [locked]
-      Int64: [comments]
       DateTime: [created_at, updated_at, closed_at]
     personal: [title, user.login, assignees.*.login]
   issue_comment:
@@ -38,11 +46,12 @@ github:
     personal: [body, user.login]
   pull_request_review:
     types: [pull_request_review.submitted, pull_request_review, pull_request_review.dismissed]
+    version: /pull_request.updated_at
     path: review
     columns:
       UInt64: [id, /pull_request.id, /pull_request.number, /repository.id]
       String: [/action, /repository.full_name, state, commit_id, user.type, author_association]
-      DateTime: [submitted_at]
+      DateTime: [submitted_at, /pull_request.updated_at]
     personal: [body, user.login]
   pull_request_review_comment:
     types: [pull_request_review_comment.created, pull_request_review_comment]
@@ -56,7 +65,6 @@ github:
   release:
     types: [release.created, release.published, release]
     deletedBy: [release.deleted]
-    # The promotion of a pre-release has the event time of its publication.
     version: updated_at
     path: release
     columns:
@@ -67,6 +75,7 @@ github:
     personal: [name, body, author.login]
   workflow_run:
     types: [workflow_run.requested, workflow_run, workflow_run.completed]
+    version: run_attempt
     path: workflow_run
     columns:
       UInt64: [id, workflow_id, check_suite_id, /repository.id]
@@ -135,8 +144,9 @@ github:
       DateTime: [starred_at]
     personal: [sender.login]
   discussion:
-    types: [discussion.created, discussion, discussion.closed, discussion.reopened]
+    types: [discussion.created, discussion, discussion.reopened, discussion.closed]
     deletedBy: [discussion.deleted, discussion.transferred]
+    version: updated_at
     path: discussion
     columns:
       UInt64: [id, number, /repository.id]
@@ -161,8 +171,9 @@ github:
       DateTime: [created_at]
     personal: [body, user.login]
   milestone:
-    types: [milestone.created, milestone, milestone.closed, milestone.opened]
+    types: [milestone.created, milestone, milestone.opened, milestone.closed]
     deletedBy: [milestone.deleted]
+    version: updated_at
     path: milestone
     columns:
       UInt64: [id, number, /repository.id]
@@ -181,9 +192,9 @@ github:
     path: repository
     columns:
       UInt64: [id]
-      String: [/action, full_name, visibility, default_branch, language, topics.*]
+      String: [/action, full_name, visibility, default_branch, topics.*]
       Bool: [private, fork, archived]
-      DateTime: [created_at, updated_at]
+      DateTime: [created_at]
 
 jira:
   issue:
@@ -244,8 +255,8 @@ jira:
     personal: [comment, author.accountId, author.displayName]
 
 gitlab:
-  merge_request: {types: [merge_request.opened, merge_request, merge_request.closed, merge_request.reopened, merge_request.merge], path: object_attributes}
-  issue: {types: [issue.opened, issue, issue.closed, issue.reopened], path: object_attributes}
+  merge_request: {types: [merge_request.opened, merge_request, merge_request.reopened, merge_request.closed, merge_request.merge], path: object_attributes}
+  issue: {types: [issue.opened, issue, issue.reopened, issue.closed], path: object_attributes}
   note: {types: [note.create, note], path: object_attributes}
   pipeline: {types: [pipeline.created, pipeline.pending, pipeline.running, pipeline], path: object_attributes}
   build: {types: [build.created, build.pending, build.running, build], key: [build_id]}
@@ -253,8 +264,8 @@ gitlab:
   release: {types: [release.create, release], deletedBy: [release.delete]}
 
 gitea:
-  pull_request: {types: [pull_request.opened, pull_request, pull_request.closed, pull_request.reopened], path: pull_request}
-  issue: {types: [issues.opened, issues, issues.closed, issues.reopened], deletedBy: [issues.deleted], path: issue}
+  pull_request: {types: [pull_request.opened, pull_request, pull_request.reopened, pull_request.closed], path: pull_request}
+  issue: {types: [issues.opened, issues, issues.reopened, issues.closed], deletedBy: [issues.deleted], path: issue}
   issue_comment: {types: [issue_comment.created, issue_comment], deletedBy: [issue_comment.deleted], path: comment}
   release: {types: [release.published, release], deletedBy: [release.deleted], path: release}
   workflow_run: {types: [workflow_run.requested, workflow_run, workflow_run.completed], path: workflow_run}

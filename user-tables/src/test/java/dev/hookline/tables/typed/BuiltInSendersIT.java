@@ -128,12 +128,14 @@ class BuiltInSendersIT {
         GITHUB.stream()
             .filter(example -> example.eventType().equals(type))
             .filter(example -> !example.body().path("action").asText().matches("deleted|transf.*"))
+            .filter(example -> !type.equals("issues") || !isAboutAPullRequest(example))
             .toList();
     store("github", examples.get(0));
     String draft = draft("github", type);
     examples.stream().skip(1).forEach(example -> store("github", example));
 
     assertThat(shop.apply(draft)).contains("created migrated_own.orders_current");
+    assertThat(shop.run("SELECT unfit FROM typed_orders WHERE unfit != ''")).isEmpty();
     assertThat(draft.lines()).hasSizeLessThan(55);
     assertThat(shop.current("id"))
         .containsExactlyInAnyOrderElementsOf(
@@ -179,6 +181,76 @@ class BuiltInSendersIT {
     assertThat(ends.hasEvents(shop.writer())).isTrue();
     assertThat(TypedTableDraft.of(shop.writer(), ends))
         .contains("types: [workflow_job.queued, workflow_job.completed]\nkey: [id]");
+  }
+
+  /** Each event has an action, and the seconds of its object's times. The first event must win. */
+  @ParameterizedTest
+  @CsvSource({
+    "pull_request, pull_request, closed closed_at=9 updated_at=10, auto_merge_enabled updated_at=10",
+    "pull_request, pull_request, closed closed_at=9 updated_at=9, reopened updated_at=9",
+    "issues, issue, closed closed_at=8 updated_at=10, labeled updated_at=9",
+    "issues, issue, closed closed_at=9 updated_at=10, labeled updated_at=10",
+    "issues, issue, closed closed_at=9 updated_at=9, reopened updated_at=9",
+    "issues, issue, reopened updated_at=10, closed closed_at=9 updated_at=9",
+    "milestone, milestone, closed closed_at=9 updated_at=10, edited updated_at=10",
+    "discussion, discussion, answered answer_chosen_at=8 updated_at=10, edited updated_at=9",
+    "pull_request_review, review, dismissed submitted_at=9, submitted submitted_at=9",
+    "release, release, published published_at=9, unpublished created_at=1",
+    "workflow_run, workflow_run, requested run_attempt=2 run_started_at=9, completed updated_at=9"
+  })
+  void theNewestEventWinsWhicheverFieldDatesIt(
+      String type, String object, String newer, String older) throws IOException {
+    store("github", event(type, object, newer));
+    store("github", event(type, object, older));
+    String draft = draft("github", type);
+
+    for (String file : List.of(draft, draft + "\npartial: true")) {
+      shop.apply(file);
+      assertThat(shop.current("action")).containsExactly(newer.split(" ")[0]);
+      assertAuditPasses();
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "issues, issue, closed closed_at=9 updated_at=9, deleted updated_at=9",
+    "milestone, milestone, closed closed_at=9 updated_at=9, deleted updated_at=9",
+    "discussion, discussion, answered answer_chosen_at=10 updated_at=9, deleted updated_at=9",
+    "release, release, published published_at=10 updated_at=9, deleted updated_at=9",
+    "release, release, published published_at=9, deleted created_at=1"
+  })
+  void aDeletionWinsThoughItHasOnlyTheOldTimes(
+      String type, String object, String change, String deletion) throws IOException {
+    store("github", event(type, object, change));
+    shop.apply(draft("github", type));
+    store("github", event(type, object, deletion));
+    follow();
+
+    assertThat(shop.current("id")).isEmpty();
+    assertAuditPasses();
+  }
+
+  @Test
+  void aPullRequestIsNoIssue() throws IOException {
+    store("github", example("issues", "opened"));
+    GITHUB.stream()
+        .filter(example -> example.eventType().equals("issues") && isAboutAPullRequest(example))
+        .forEach(example -> store("github", example));
+    shop.apply(draft("github", "issue"));
+
+    assertThat(shop.current("number")).containsExactly("1");
+    assertThat(
+            TypedTableDraft.of(
+                shop.writer(), DraftScope.ofTypes("github", List.of("issues.milestoned"))))
+        .contains("types: [issues.milestoned]");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"issues, comments", "issues, milestone", "pull_request, comments"})
+  void aDraftHasNoColumnThatOtherEventsChange(String type, String column) {
+    store("github", example(type, "opened"));
+
+    assertThat(draft("github", type)).doesNotContainPattern("path: \\S*" + column);
   }
 
   @Test
@@ -281,6 +353,26 @@ class BuiltInSendersIT {
         .map(example -> new Example(type, example.body().deepCopy()))
         .findFirst()
         .orElseThrow();
+  }
+
+  private static boolean isAboutAPullRequest(Example example) {
+    return example.body().path("issue").has("pull_request");
+  }
+
+  /** Makes an event from its action and its object's fields, such as "closed closed_at=9". */
+  private static Example event(String type, String object, String description) {
+    String[] words = description.split("[ =]");
+    Instant start = Instant.parse("2026-03-02T09:00:00Z");
+    ObjectNode body = JSON.createObjectNode().put("action", words[0]);
+    body.putObject("pull_request").put("updated_at", start.toString());
+    ObjectNode fields = body.putObject(object).put("id", 1).put("run_attempt", 1);
+    for (int i = 1; i < words.length; i += 2) {
+      String value = words[i + 1];
+      fields.put(
+          words[i],
+          words[i].endsWith("_at") ? start.plusSeconds(Long.parseLong(value)).toString() : value);
+    }
+    return new Example(type, body);
   }
 
   private static Example jira(String name) throws IOException {
