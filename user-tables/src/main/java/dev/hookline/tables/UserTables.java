@@ -56,6 +56,7 @@ public final class UserTables {
     List<TableState> states = new ArrayList<>();
     List<TypedTable> typed = TypedTables.list(client);
     List<String> outdated = new ArrayList<>(TypedViewInstaller.outdated(client, typed));
+    List<String> shown = typed.isEmpty() ? List.of() : TypedViewInstaller.shown(client);
     long now = typed.isEmpty() ? 0 : now();
     for (TypedTable table : typed) {
       TableProgress progress = find(reported, table.checksum());
@@ -69,7 +70,7 @@ public final class UserTables {
               watermark,
               now,
               progress.failure(),
-              progress.missing()));
+              shown.contains(table.name()) ? progress.missing() : MissingValues.NONE));
     }
     for (String name : outdated) {
       String view = client.database() + "_own." + name;

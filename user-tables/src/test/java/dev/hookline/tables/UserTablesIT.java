@@ -184,6 +184,47 @@ class UserTablesIT {
   }
 
   @Test
+  void aParentThatCannotHaveThePathIsReported() throws IOException {
+    shop.apply(
+        """
+        source: custom-shop
+        columns:
+          in_array: {path: array.n, type: Int64}
+          in_json: {path: json.n, type: String}
+          in_number: {path: number.a.b, type: Int64}
+          by_index: {path: number.0, type: Int64}
+          in_element: {path: array.*.n.m, type: Int64}
+          element: {path: [absent.*, numbers.*.n], type: String}
+          above_array: {path: json.list.*, type: Int64}
+          fallback: {path: [array.n, number], type: Int64}
+          element_fallback: {path: [numbers.*.n, numbers.*], type: Int64}
+          not_expanded: {path: [customer.id, customers.0.id], type: String}
+          not_expanded_element: {path: [customers.*.id, customer.tags.*], type: String}
+          in_nothing: {path: [empty.n, empty.0, blank.0, nothing.n, unset.n, array.3.n], type: Int64}
+        """);
+    shop.store(
+        "e3",
+        """
+        {"array": [{"n": 5}], "json": "{\\"n\\": 5}", "number": 7, "numbers": [5], "customer": "cus_1",
+         "customers": ["cus_1"], "empty": [], "blank": "", "nothing": null, "unset": false}""");
+
+    assertThat(poll("orders").missing().unfitColumns())
+        .containsExactly(
+            "in_array", "in_json", "in_number", "by_index", "in_element", "element", "above_array");
+  }
+
+  @Test
+  void aHiddenTableHasNoMissingValuesUntilItsFileIsBack() throws IOException {
+    shop.store("e3", "{\"cents\": 19.5}");
+    Files.move(folder.resolve("orders.yaml"), folder.resolve("README.md"));
+    shop.apply();
+    assertThat(poll("orders").missing()).isEqualTo(MissingValues.NONE);
+
+    shop.apply(OrdersTable.FILE);
+    assertThat(poll("orders").missing().unfitColumns()).containsExactly("cents");
+  }
+
+  @Test
   void missingValuesAreReportedUntilTheFileIsCorrectedOrTheRowsAreGone() throws IOException {
     shop.run("SYSTEM STOP MERGES typed_orders");
     shop.store("e3", "{\"cents\": 19.5}");

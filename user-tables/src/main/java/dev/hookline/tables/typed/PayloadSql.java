@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.StringJoiner;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 
 /** The SQL that reads a typed column's value from the {@code payload} column. */
@@ -78,24 +79,32 @@ final class PayloadSql {
    * always pair up. Each element then gets the first value that the paths find in it.
    */
   private static String arrayOf(TypedColumn column) {
-    Map<String, List<String>> textsByArray = new LinkedHashMap<>();
+    return firstArray(
+        column,
+        (array, paths) -> {
+          List<String> texts = paths.stream().map(steps -> textAt("e", steps)).toList();
+          return texts.size() == 1
+              ? convertAll(column, "arrayMap(e -> %s, %s)".formatted(texts.get(0), array))
+              : "arrayMap(e -> %s, %s)".formatted(firstValue(column, texts), array);
+        });
+  }
+
+  /** Takes a function from SQL for an array, and the paths within its elements, to a new array. */
+  private static String firstArray(
+      TypedColumn column, BiFunction<String, List<List<Step>>, String> mapElements) {
+    Map<String, List<List<Step>>> pathsByArray = new LinkedHashMap<>();
     for (String path : column.paths()) {
       List<Step> steps = steps(path);
       int wildcard = stepsBeforeWildcard(path).size();
       String array =
           "arrayResize(%s, if(length(%1$s) > %d, 0, length(%1$s)))"
               .formatted(elementsAt(path), MAX_ELEMENTS);
-      textsByArray
+      pathsByArray
           .computeIfAbsent(array, any -> new ArrayList<>())
-          .add(textAt("e", steps.subList(wildcard + 1, steps.size())));
+          .add(steps.subList(wildcard + 1, steps.size()));
     }
     List<String> arrays = new ArrayList<>();
-    textsByArray.forEach(
-        (array, texts) ->
-            arrays.add(
-                texts.size() == 1
-                    ? convertAll(column, "arrayMap(e -> %s, %s)".formatted(texts.get(0), array))
-                    : "arrayMap(e -> %s, %s)".formatted(firstValue(column, texts), array)));
+    pathsByArray.forEach((array, paths) -> arrays.add(mapElements.apply(array, paths)));
     return arrays.size() == 1
         ? arrays.get(0)
         : "arrayFirst(a -> notEmpty(a), %s)".formatted(arrays);
@@ -109,18 +118,48 @@ final class PayloadSql {
     return steps(path).stream().takeWhile(step -> !step.isWildcard()).toList();
   }
 
+  /** Returns an SQL condition for a payload whose shape rules out a path, up to its {@code *}. */
+  static String hasWrongParent(TypedColumn column) {
+    Set<String> conditions = new LinkedHashSet<>(List.of("false"));
+    for (String path : column.paths()) {
+      List<Step> steps = steps(path);
+      for (int i = 1; i < steps.size() && !steps.get(i - 1).isWildcard(); i++) {
+        conditions.add(cannotHave(rawAt(steps.subList(0, i)), steps.get(i)));
+      }
+    }
+    return String.join(" OR ", conditions);
+  }
+
+  /** Returns SQL for an array that says the same of each element of an array column. */
+  static String wrongElements(TypedColumn column) {
+    return firstArray(
+        column,
+        (array, paths) -> {
+          Set<String> conditions = new LinkedHashSet<>(List.of("false"));
+          for (List<Step> steps : paths) {
+            for (int i = 0; i < steps.size(); i++) {
+              String parent = "JSONExtractRaw(%s)".formatted(arguments("e", steps.subList(0, i)));
+              conditions.add(cannotHave(parent, steps.get(i)));
+            }
+          }
+          return "arrayMap(e -> %s, %s)".formatted(String.join(" OR ", conditions), array);
+        });
+  }
+
   /**
-   * Returns an SQL condition for a payload with something other than an array before a column's
-   * {@code *}. Some senders write an empty list as {@code ""} or <code>{}</code>.
+   * Senders write an absent object or list as an empty value of any type. A plain text in place of
+   * an object is its id, as in Stripe's fields that are not expanded.
    */
-  static String hasNoArray(TypedColumn column) {
-    return column.paths().stream()
-        .filter(PayloadSql::isArray)
-        .map(
-            path ->
-                "match(%s, '^([-0-9tf]|\"[^\"]|[{][^}])')"
-                    .formatted(rawAt(stepsBeforeWildcard(path))))
-        .collect(Collectors.joining(" OR "));
+  private static String cannotHave(String parent, Step step) {
+    String start;
+    if (step.isWildcard()) {
+      start = "[-0-9tf]|\"[^\"]|[{][^}]";
+    } else if (isIndex(step)) {
+      start = "[-0-9t]|\"[^\"]";
+    } else {
+      start = "[-0-9t]|\"(\\s|\\\\[nrt])*[{\\[]|\\[[^\\]]";
+    }
+    return "match(%s, %s)".formatted(parent, Literals.of("^(" + start + ")"));
   }
 
   /** Returns an SQL condition for a payload that is JSON, and has no array that is too long. */

@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.StringJoiner;
 
 /**
@@ -245,7 +244,7 @@ final class TypedRowWriter {
     for (int i = 0; i < columns.size(); i++) {
       names.add(columns.get(i).storedName());
       values.add(PayloadSql.valueOf(columns.get(i), "text" + i, texts) + " AS value" + i);
-      unfitName(columns.get(i), i, values, texts).ifPresent(unfit::add);
+      unfit.add(unfitName(columns.get(i), i, values, texts));
       if (table.state().partial()) {
         names.add(columns.get(i).presenceName());
         values.add(PayloadSql.hasPath(columns.get(i)) + " AS present" + i);
@@ -267,12 +266,12 @@ final class TypedRowWriter {
   }
 
   /**
-   * Returns SQL for the column's stored name if its type did not fit what was sent, and for NULL
-   * otherwise. An empty string counts as no value.
+   * Returns SQL for the column's stored name if its type or path did not fit what was sent, and for
+   * NULL otherwise. An empty string counts as no value.
    *
    * @param values gets what that SQL needs besides {@code value<i>}
    */
-  private static Optional<String> unfitName(
+  private static String unfitName(
       TypedColumn column, int i, StringJoiner values, StringJoiner texts) {
     List<String> conditions = new ArrayList<>();
     if (!column.type().equals("String")) {
@@ -283,13 +282,15 @@ final class TypedRowWriter {
                   .formatted(i)
               : "isNull(value%d) AND ifNull(sent_%<d, '') != ''".formatted(i));
     }
+    values.add(PayloadSql.hasWrongParent(column) + " AS sent_parent" + i);
+    conditions.add(
+        "%s(value%d) AND sent_parent%<d".formatted(column.array() ? "empty" : "isNull", i));
     if (column.array()) {
-      values.add(PayloadSql.hasNoArray(column) + " AS sent_no_array" + i);
-      conditions.add("empty(value%d) AND sent_no_array%<d".formatted(i));
+      values.add(PayloadSql.wrongElements(column) + " AS sent_elements" + i);
+      conditions.add(
+          "arrayExists((v, wrong) -> isNull(v) AND wrong, value%d, sent_elements%<d)".formatted(i));
     }
-    return conditions.stream()
-        .reduce((first, second) -> first + " OR " + second)
-        .map(isUnfit -> "if(%s, '%s', NULL)".formatted(isUnfit, column.storedName()));
+    return "if(%s, '%s', NULL)".formatted(String.join(" OR ", conditions), column.storedName());
   }
 
   /** Compares the shown columns of a batch's existing rows with the payloads. */

@@ -49,6 +49,13 @@ public final class TypedViewInstaller {
     return client.strings(Sql.of(names).bind("comment", VIEW_COMMENT).bind("current", current));
   }
 
+  /** Returns the names of the tables that have a view. The others are hidden. */
+  public static List<String> shown(ClickHouseClient client) {
+    String names =
+        "SELECT name FROM system.tables WHERE database = currentDatabase() || '_own' AND startsWith(comment, {comment:String})";
+    return client.strings(Sql.of(names).bind("comment", VIEW_COMMENT));
+  }
+
   /** Returns the names of the tables whose view was created with this clause. */
   List<String> createdWith(String clause) {
     return client.strings(
