@@ -34,7 +34,11 @@ function summaryCard({ name, about, warning, query, columns, chart }) {
     about,
     warning !== "" && element("p", { class: "note" }, warning),
     empty > 0 &&
-      element("p", { class: "note" }, `${subject} NULL in all rows. If you expect values, check the path and the type.`),
+      element(
+        "p",
+        { class: "note" },
+        `${subject} NULL in all rows. If you expect values, check the path and the type.`,
+      ),
     query !== "" && snippet(query, `the query of ${name}`),
     columns.length > 0 &&
       folded(
