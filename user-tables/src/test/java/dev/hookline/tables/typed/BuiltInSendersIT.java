@@ -206,7 +206,7 @@ class BuiltInSendersIT {
 
     for (String file : List.of(draft, draft + "\npartial: true")) {
       shop.apply(file);
-      assertThat(shop.current("action")).containsExactly(newer.split(" ")[0]);
+      assertThat(shop.current("action")).containsExactly(newer.split(" ", -1)[0]);
       assertAuditPasses();
     }
   }
@@ -361,7 +361,7 @@ class BuiltInSendersIT {
 
   /** Makes an event from its action and its object's fields, such as "closed closed_at=9". */
   private static Example event(String type, String object, String description) {
-    String[] words = description.split("[ =]");
+    String[] words = description.split("[ =]", -1);
     Instant start = Instant.parse("2026-03-02T09:00:00Z");
     ObjectNode body = JSON.createObjectNode().put("action", words[0]);
     body.putObject("pull_request").put("updated_at", start.toString());
