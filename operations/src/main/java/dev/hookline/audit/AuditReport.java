@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The result of an audit. docs/reference/audit.md defines each number.
@@ -108,7 +109,7 @@ public record AuditReport(
         Optional.empty(),
         offsets,
         coverage,
-        new AuditComparison(offsets).findings(),
+        new EventFindings(0, 0, 0, 0, 0, 0, 0, 0, 0, 0),
         new Aggregates(0, 0, 0),
         new Aggregates(0, 0, 0),
         new Objects(0, 0, 0),
@@ -169,6 +170,26 @@ public record AuditReport(
         tables,
         application,
         explained);
+  }
+
+  /**
+   * Returns a copy that starts with some remarks.
+   *
+   * @param isSettled whether the job had caught up
+   */
+  AuditReport withRemarks(List<Example> remarks, boolean isSettled) {
+    return new AuditReport(
+        isSettled,
+        since,
+        offsets,
+        coverage,
+        findings,
+        aggregates,
+        views,
+        objects,
+        tables,
+        application,
+        Stream.concat(remarks.stream(), examples.stream()).toList());
   }
 
   /** Returns a copy with the comparison of the users' tables, and with the given coverage. */

@@ -11,6 +11,8 @@ import dev.hookline.clients.kafka.OffsetRanges.Range;
 import dev.hookline.clients.kafka.WebhookLog;
 import dev.hookline.clients.progress.CatchUp;
 import dev.hookline.clients.progress.EndMarkers;
+import dev.hookline.clients.progress.JobProgress;
+import dev.hookline.clients.progress.WaitBudget;
 import dev.hookline.status.StoredLosses;
 import dev.hookline.tables.TableProgress;
 import java.time.Duration;
@@ -26,7 +28,7 @@ import java.util.function.Supplier;
 /**
  * Audits the records that the job has committed since the last passed audit, and stores the result.
  * Call {@link #poll} every few seconds. It audits once per configured interval, or sooner, for
- * example if rows are missing or there is a backlog.
+ * example if there is a backlog.
  *
  * <p>Each audit notes its start time together with the topic's end offsets. Once audits have passed
  * up to those offsets, that time is stored as {@code complete_until}, the time up to which the data
@@ -37,16 +39,28 @@ import java.util.function.Supplier;
  */
 public final class ContinuousAudit implements AutoCloseable {
 
-  /**
-   * The maximum number of records in one audit. A few large audits are cheaper than many small
-   * ones, because an audit recounts each hour that has even one of its events.
-   */
-  private static final int MAX_RECORDS = 2_000_000;
+  /** The maximum number of records in one audit, which bounds the sets in ClickHouse's queries. */
+  private static final int MAX_RECORDS = 1_500_000;
 
   /**
-   * The maximum total payload size in one audit, because ClickHouse may parse it all in one query.
+   * The ClickHouse settings that let queries with {@code FINAL} use skip indexes. {@code
+   * use_skip_indexes_if_final_exact_mode} is off, because one small new part would make it read a
+   * whole month. {@code FINAL} can then miss a duplicate, which {@link DuplicateFinder} does not.
    */
-  private static final long MAX_PAYLOAD_BYTES = 1L << 30;
+  private static final Map<String, String> SETTINGS =
+      Map.of(
+          "use_skip_indexes_if_final", "1",
+          "use_skip_indexes_if_final_exact_mode", "0",
+          "max_threads", "2",
+          "log_comment", "continuous audit");
+
+  private static final Duration JOB_TIMEOUT = Duration.ofSeconds(45);
+
+  /**
+   * The total time that the application's check may spend waiting. It is short because the audit
+   * reports nothing, not even lost events, until that check has ended.
+   */
+  private static final Duration CHECK_TIMEOUT = Duration.ofSeconds(45);
 
   /**
    * How many already audited records of each partition are read again to detect a truncated log.
@@ -82,10 +96,9 @@ public final class ContinuousAudit implements AutoCloseable {
   private final int maxRecords;
   private final Sleeper sleeper;
   private final WebhookLog log;
-  private final MissingRowDetector missingRows;
   private final EndMarkers<Instant> markers = new EndMarkers<>();
 
-  /** The job's committed offsets at the previous poll. The rows up to there should exist by now. */
+  /** The job's committed offsets at the previous poll. */
   private Map<Integer, Long> committedBefore = Map.of();
 
   /**
@@ -128,19 +141,17 @@ public final class ContinuousAudit implements AutoCloseable {
       Duration interval,
       int maxRecords,
       Sleeper sleeper) {
-    this.connections =
-        connections.with(connections.clickHouse().withSettings(IncrementalAudit.SETTINGS));
+    this.connections = connections.with(connections.clickHouse().withSettings(SETTINGS));
     this.check = check;
     this.tables = tables;
     this.interval = interval;
     this.maxRecords = maxRecords;
     this.sleeper = sleeper;
-    this.missingRows = new MissingRowDetector(this.connections.clickHouse());
     this.log = WebhookLog.failingFast(connections.kafka());
   }
 
   /**
-   * Runs an audit if one is due or if rows are missing.
+   * Runs an audit if one is due.
    *
    * @return the result, if one was stored
    * @throws HooklineException if a server does not respond, or the job does not catch up
@@ -155,8 +166,6 @@ public final class ContinuousAudit implements AutoCloseable {
     AuditedOffsets position = AuditedOffsets.read(clickHouse);
     History history = clickHouse.one(Sql.of(HISTORY), History.class);
     OffsetRanges retained = log.unconfirmed();
-    OffsetRanges inserted =
-        position.next(retained, committedBefore, Math.min(maxRecords, ParallelSlices.MAX_RECORDS));
     lag = OptionalLong.of(position.next(retained, retained.ends(), Long.MAX_VALUE).size());
     committedBefore = committed;
     // Audit as soon as the first complete_until can be stored. Otherwise the status would say "No
@@ -172,8 +181,7 @@ public final class ContinuousAudit implements AutoCloseable {
                 && (hasBacklog
                     || differedBefore
                     || canClaimFirstTime
-                    || (awaitsTables && new TableAudit(clickHouse).isUpToDate(tables))
-                    || missingRows.anyIn(log, inserted)));
+                    || (awaitsTables && new TableAudit(clickHouse).isUpToDate(tables))));
     if (!due) {
       return Optional.empty();
     }
@@ -206,7 +214,7 @@ public final class ContinuousAudit implements AutoCloseable {
     Map<Integer, Long> committed = hasBacklog ? log.committed() : awaitCommit(all);
     AuditedOffsets position = rewindIfTruncated(last, all);
     OffsetRanges unaudited = position.next(all, committed, Long.MAX_VALUE);
-    OffsetRanges offsets = nextOffsets(position, all, committed);
+    OffsetRanges offsets = position.next(all, committed, maxRecords);
     Instant until = markers.removeReachedBy(offsets.ends()).orElse(Instant.EPOCH);
     AuditReport.Coverage coverage =
         new AuditReport.Coverage(
@@ -216,14 +224,13 @@ public final class ContinuousAudit implements AutoCloseable {
             !position.isContinuedBy(offsets));
     hasBacklog = offsets.size() < unaudited.size();
 
-    IncrementalAudit events = new IncrementalAudit(connections, check, sleeper);
     Instant startedAt = Audit.now(clickHouse);
     boolean isSettled = offsets.size() == 0 || (hasBacklog && offsets.isReachedBy(settledBefore));
     if (!isSettled) {
-      events.awaitJob(log, unaudited);
+      awaitJob(unaudited);
     }
     Instant stored = Audit.now(clickHouse);
-    AuditReport report = events.run(log, offsets, coverage, history.passed(), startedAt);
+    AuditReport report = compare(offsets, coverage, history.passed(), startedAt);
     if (report.passed() && losses.events() == 0) {
       report =
           new TableAudit(clickHouse)
@@ -273,19 +280,49 @@ public final class ContinuousAudit implements AutoCloseable {
     return log.committed();
   }
 
-  private OffsetRanges nextOffsets(
-      AuditedOffsets position, OffsetRanges all, Map<Integer, Long> committed) {
-    OffsetRanges offsets = position.next(all, committed, maxRecords);
-    for (int records = maxRecords / 2; records > 0 && isTooLarge(offsets); records /= 2) {
-      offsets = position.next(all, committed, records);
+  /**
+   * Waits until the job has written the rows of offsets that it has committed.
+   *
+   * @throws HooklineException if the job does not catch up in time
+   */
+  private void awaitJob(OffsetRanges offsets) throws InterruptedException {
+    // Fails at once if there is no job to wait for.
+    if (connections.flink().checkpoints().value().isEmpty()) {
+      throw HooklineException.error("Flink does not report the job's checkpoints");
     }
-    return offsets;
+    JobWaiter waiter =
+        new JobWaiter(
+            JobProgress.of(log, connections.flink()),
+            () -> "",
+            sleeper,
+            Audit.FIRING_AND_FLUSH,
+            step -> {});
+    if (!waiter.await(offsets, JOB_TIMEOUT)) {
+      throw HooklineException.error(waiter.reason());
+    }
   }
 
-  private boolean isTooLarge(OffsetRanges offsets) {
-    return offsets.size() > 0
-        && connections.clickHouse().one(new AuditQueries(offsets).payloadBytes(), Long.class)
-            > MAX_PAYLOAD_BYTES;
+  /**
+   * Runs the application's check and the engine, unless there are no records.
+   *
+   * @param rotation see {@link AuditCheck.Request}
+   * @param startedAt the start of the audit on ClickHouse's clock
+   */
+  private AuditReport compare(
+      OffsetRanges offsets, AuditReport.Coverage coverage, long rotation, Instant startedAt)
+      throws InterruptedException {
+    if (offsets.size() == 0) {
+      return AuditReport.empty(offsets, coverage).withSkipped(check);
+    }
+    ClickHouseClient clickHouse = connections.clickHouse();
+    WaitBudget waits = new WaitBudget(CHECK_TIMEOUT, sleeper);
+    var request = new AuditCheck.Request(clickHouse, startedAt, waits, rotation, step -> {});
+    Optional<AuditCheck.Result> application =
+        check.isEmpty() ? Optional.empty() : Optional.of(check.get().run(request));
+    AuditReport events =
+        new AuditEngine(clickHouse, log, new AuditScope(offsets, AuditScope.Kind.NEW), step -> {})
+            .run(Optional.empty(), coverage, () -> {});
+    return application.map(result -> events.with(result, List.of())).orElse(events);
   }
 
   /**

@@ -1,7 +1,7 @@
 package dev.hookline.audit;
 
 /**
- * The counts that an {@link AuditComparison} produces.
+ * The counts that an {@link EventComparison} produces.
  *
  * @param accepted distinct identities in the topic; each undecodable record counts as one identity
  * @param rejected records in {@code rejected_events}, including conflicts, but without those
@@ -9,7 +9,7 @@ package dev.hookline.audit;
  * @param late rows that are marked as late
  * @param rows rows after deduplication
  * @param lost identities in the log with neither a row nor a reject
- * @param invented rows whose identity or offset is not in the log
+ * @param invented rows whose offset has no record, or that of another event
  * @param duplicates identities with more than one row
  * @param payloadMismatch rows, read without {@code FINAL}, that do not match the Kafka record at
  *     their offset
@@ -40,19 +40,5 @@ public record EventFindings(
         payloadMismatch,
         physicalDuplicates,
         expired);
-  }
-
-  EventFindings plus(EventFindings other) {
-    return new EventFindings(
-        accepted + other.accepted,
-        rejected + other.rejected,
-        late + other.late,
-        rows + other.rows,
-        lost + other.lost,
-        invented + other.invented,
-        duplicates + other.duplicates,
-        payloadMismatch + other.payloadMismatch,
-        physicalDuplicates + other.physicalDuplicates,
-        expired + other.expired);
   }
 }

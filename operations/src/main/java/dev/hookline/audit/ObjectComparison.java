@@ -3,6 +3,7 @@ package dev.hookline.audit;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.clients.kafka.OffsetRanges;
+import dev.hookline.clients.kafka.OffsetRanges.Range;
 import dev.hookline.model.ModelObject;
 import dev.hookline.model.ObjectType;
 import dev.hookline.model.ObjectTypes;
@@ -11,327 +12,257 @@ import dev.hookline.provider.custom.CustomSources;
 import dev.hookline.schema.objects.ObjectTable;
 import dev.hookline.schema.objects.StoredEvent;
 import dev.hookline.schema.objects.StoredEventReader;
-import java.io.DataInput;
-import java.io.DataOutput;
-import java.io.IOException;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.LongStream;
 
 /**
  * Derives the objects, such as pull requests, from the stored payloads again, and compares them
  * with the object tables. A stored row is correct if the event recorded as its origin produces
  * exactly this row, and no audited event produces a higher version.
  *
- * <p>Call {@link #readTables}, wait until the job has stored the events behind the rows just read,
- * and then call {@link #compare} once. Not thread-safe.
+ * <p>It keeps a hash of each stored row, and marks it when an event produces that row. Any other
+ * object of an event is looked up by its key, and should have a newer version. For new records it
+ * makes only these lookups, and so does not compare the content. Call {@link #run} once.
  */
-public final class ObjectComparison implements AutoCloseable {
+public final class ObjectComparison {
+  /** Each needs 16 bytes. With more stored rows, the events are compared in several passes. */
+  static final int ROWS_PER_PASS = 3_000_000;
 
-  /** Where a row comes from. */
-  private enum Side {
-    /** Read from an object table. */
-    STORED,
-    /** Derived from an audited event. */
-    AUDITED,
-    /** Derived from an event after the audited offsets, so it need not be stored yet. */
-    LATER,
-    /**
-     * Marks an event whose objects cannot be verified: its payload is missing, unreadable or
-     * erased.
-     */
-    UNREAD
-  }
-
-  private static final List<Side> SIDES = List.of(Side.values());
+  private static final int MAX_PENDING_KEYS = 20_000;
 
   /** An SQL condition that skips the events of custom sources, which never produce objects. */
   private static final String MAY_HAVE_OBJECTS =
       "NOT startsWith(source, '" + CustomSources.PREFIX + "')";
 
   /**
-   * One version of an object, as written to the temporary files.
-   *
-   * @param label the event's identity if rows are grouped by object; the object's table and key if
-   *     rows are grouped by event
+   * Selects rows by their event's identity, because a filter on offsets would hide a duplicate at
+   * another offset from {@code FINAL}.
    */
-  private record Row(Side side, String label, long version, long checksum)
-      implements GroupedRows.Row {
-    static Row read(DataInput in) throws IOException {
-      return new Row(
-          SIDES.get(in.readByte()), GroupedRows.readText(in), in.readLong(), in.readLong());
-    }
-
-    @Override
-    public void write(DataOutput out) throws IOException {
-      out.writeByte(SIDES.indexOf(side));
-      GroupedRows.writeText(out, label);
-      out.writeLong(version);
-      out.writeLong(checksum);
-    }
-  }
+  private static final String IS_AUDITED =
+      """
+      sipHash64(org, source, event_id) IN (
+          SELECT sipHash64(org, source, event_id) FROM normalized_events WHERE %s AND %s)""";
 
   private final ClickHouseClient clickHouse;
   private final Optional<OffsetRanges> offsets;
-  private final boolean partial;
+  private final AuditScope.Kind kind;
   private final Consumer<String> progress;
   private final Map<ObjectType, ObjectTable> tables;
-  private final Map<String, TableComparison> compared = new LinkedHashMap<>();
-  private final GroupedRows<Row> byObject = new GroupedRows<>(Row::read);
-  private final GroupedRows<Row> byEvent = new GroupedRows<>(Row::read);
+  private final Map<ObjectTable, ObjectFindings> findings = new LinkedHashMap<>();
+
+  /** The newest version of each object that is still to be looked up, by table and key. */
+  private final Map<ObjectTable, Map<String, Origin>> pending = new HashMap<>();
+
+  /** The stored rows of this pass. A row is marked once its event has produced it. */
+  private MarkedHashes rows = new MarkedHashes(LongStream.empty());
+
+  /** The events of those rows. One is marked if its payload is missing, unreadable or erased. */
+  private MarkedHashes origins = rows;
+
   private long events;
 
-  /** Compares the object tables with all stored events. The job must not be writing. */
-  public static List<ObjectFindings> ofIdleJob(ClickHouseClient clickHouse) {
-    try (var comparison = new ObjectComparison(clickHouse, Optional.empty(), false, step -> {})) {
-      comparison.readTables();
-      return comparison.compare();
-    }
-  }
-
-  /**
-   * Derives the objects from the events within the offsets, and checks that each is stored in the
-   * derived version or a newer one. It looks the objects up by key, and does not compare their
-   * content.
-   */
-  static List<ObjectFindings> byKeys(ClickHouseClient clickHouse, OffsetRanges offsets) {
-    try (var comparison =
-        new ObjectComparison(clickHouse, Optional.of(offsets), true, step -> {})) {
-      return comparison.compare(page -> offsets.containsSql());
-    }
-  }
-
-  /**
-   * Prepares a comparison.
-   *
-   * @param offsets objects of events after these offsets need not be stored yet
-   * @param partial whether to compare only the events within the offsets, and their rows
-   */
+  /** Takes the offsets after which an event's objects need not be stored yet. */
   ObjectComparison(
       ClickHouseClient clickHouse,
       Optional<OffsetRanges> offsets,
-      boolean partial,
+      AuditScope.Kind kind,
       Consumer<String> progress) {
     this.clickHouse = clickHouse;
     this.offsets = offsets;
-    this.partial = partial;
+    this.kind = kind;
     this.progress = progress;
     this.tables = ObjectTable.all(clickHouse);
-    tables.values().forEach(table -> compared.put(table.name(), new TableComparison(table)));
+    tables.values().forEach(table -> findings.put(table, new ObjectFindings(table.name())));
   }
 
-  void readTables() {
-    Sql condition = Sql.of(isAudited("true")).bindAll(parameters());
-    for (ObjectTable table : tables.values()) {
-      progress.accept("reading " + table.name());
-      table.readDigests(clickHouse, condition, row -> add(table, Side.STORED, row));
-    }
-  }
-
-  List<ObjectFindings> compare() {
-    return compare(this::isAudited);
-  }
-
-  private List<ObjectFindings> compare(UnaryOperator<String> filter) {
-    new StoredEventReader(clickHouse)
-        .read(page -> filter.apply(page) + " AND " + MAY_HAVE_OBJECTS, parameters(), this::add);
-    progress.accept("comparing objects");
-    byObject.fold(ObjectRows::new, ObjectRows::add, this::compareObject);
-    compared.values().forEach(TableComparison::lookUp);
-    byEvent.fold(UnmatchedRows::new, UnmatchedRows::add, rows -> {});
-    return compared.values().stream().map(table -> table.findings).toList();
+  /** Compares the object tables with all stored events. The job must not be writing. */
+  public static List<ObjectFindings> ofIdleJob(ClickHouseClient clickHouse) {
+    return new ObjectComparison(clickHouse, Optional.empty(), AuditScope.Kind.FULL, step -> {})
+        .run(ROWS_PER_PASS, () -> {});
   }
 
   /**
-   * Returns an SQL condition for the rows that belong to an audited event. In a full audit, that is
-   * every row. A partial audit selects the rows by their event's identity, because a filter on
-   * offsets would hide a duplicate at another offset from {@code FINAL}.
+   * Compares the tables.
    *
-   * @param page an SQL condition for the batch of events that is being read
+   * @param awaitEvents waits until the job has stored the events behind the rows that were just
+   *     read
    */
+  List<ObjectFindings> run(int rowsPerPass, Runnable awaitEvents) {
+    if (kind == AuditScope.Kind.NEW) {
+      deriveObjects(page -> offsets.orElseThrow().containsSql());
+      return List.copyOf(findings.values());
+    }
+    long passes = 1 + countStoredRows() / rowsPerPass;
+    for (long pass = 0; pass < passes; pass++) {
+      String inPass = "sipHash64(org, source, event_id) % " + passes + " = " + pass + " AND ";
+      Sql stored = Sql.of(inPass + isAudited("true")).bindAll(parameters());
+      readStoredRows(stored);
+      awaitEvents.run();
+      deriveObjects(page -> inPass + isAudited(page));
+      if (!rows.isAllMarked()) {
+        tables.values().forEach(table -> explainUnmarkedRows(table, stored));
+      }
+    }
+    return List.copyOf(findings.values());
+  }
+
+  private long countStoredRows() {
+    String count =
+        "SELECT ifNull(sum(total_rows), 0) FROM system.tables WHERE database = currentDatabase() AND name IN {tables:Array(String)}";
+    return clickHouse.one(
+        Sql.of(count).bind("tables", tables.values().stream().map(ObjectTable::name).toList()),
+        Long.class);
+  }
+
+  /** Takes an SQL condition for the batch of events that is being read. */
   private String isAudited(String page) {
-    String condition =
-        """
-        sipHash64(org, source, event_id) IN (
-            SELECT sipHash64(org, source, event_id) FROM normalized_events WHERE %s AND %s)""";
-    return partial ? condition.formatted(page, offsets.orElseThrow().containsSql()) : "true";
+    return kind == AuditScope.Kind.FULL
+        ? "true"
+        : IS_AUDITED.formatted(page, offsets.orElseThrow().containsSql());
   }
 
   private Map<String, Object> parameters() {
     return offsets.map(OffsetRanges::parameters).orElse(Map.of());
   }
 
-  private void add(StoredEvent event) {
+  private void readStoredRows(Sql condition) {
+    LongStream.Builder rowHashes = LongStream.builder();
+    LongStream.Builder originHashes = LongStream.builder();
+    LongStream.Builder erased = LongStream.builder();
+    for (ObjectTable table : tables.values()) {
+      progress.accept("reading " + table.name());
+      table.readDigests(
+          clickHouse,
+          condition,
+          row -> {
+            findings.get(table).addObject();
+            rowHashes.add(hash(table, row));
+            long origin = MarkedHashes.hash(eventOf(row.origin()));
+            originHashes.add(origin);
+            if (row.isErased()) {
+              erased.add(origin);
+            }
+          });
+    }
+    rows = new MarkedHashes(rowHashes.build());
+    origins = new MarkedHashes(originHashes.build());
+    erased.build().forEach(origins::mark);
+  }
+
+  private void deriveObjects(UnaryOperator<String> filter) {
+    new StoredEventReader(clickHouse)
+        .read(page -> filter.apply(page) + " AND " + MAY_HAVE_OBJECTS, parameters(), this::compare);
+    pending.keySet().forEach(this::lookUp);
+  }
+
+  private void compare(StoredEvent event) {
     if (++events % 1_000 == 0) {
       progress.accept("making the objects of " + events + " events");
     }
-    if (event.objects().isEmpty()) {
-      byEvent.add(event.identity(), new Row(Side.UNREAD, "", 0, 0));
-      return;
-    }
-    Side side = offsets.isPresent() && isAfter(offsets.get(), event) ? Side.LATER : Side.AUDITED;
-    for (ModelObject object : event.objects().get()) {
+    boolean isUnverifiable = event.objects().isEmpty();
+    for (ModelObject object : event.objects().orElse(List.of())) {
       ObjectTable table = tables.get(ObjectTypes.of(object));
-      add(table, side, table.digest(object));
-    }
-  }
-
-  private static boolean isAfter(OffsetRanges offsets, StoredEvent event) {
-    OffsetRanges.Range range = offsets.ranges().get(event.partition());
-    return offsets.isTopic(event.topicId()) && (range == null || event.offset() >= range.to());
-  }
-
-  private void add(ObjectTable table, Side side, ObjectTable.Digest row) {
-    Origin origin = row.origin();
-    String event = origin.org() + ":" + origin.source() + ":" + origin.eventId();
-    if (row.isErased()) {
-      // Skip the comparison: an erasure updates the payload and the row separately, and may change
-      // where a text is truncated.
-      byEvent.add(event, new Row(Side.UNREAD, "", 0, 0));
-    }
-    byObject.add(
-        table.name() + " " + row.key(), new Row(side, event, origin.version(), row.checksum()));
-  }
-
-  private void compareObject(ObjectRows rows) {
-    String object = rows.object;
-    Row stored = rows.stored;
-    Row newest = rows.newest;
-    if (stored == null && newest == null) {
-      return;
-    }
-    TableComparison table = tableOf(object);
-    String key = keyOf(object);
-    table.findings.addObject();
-    if (stored == null && partial) {
-      table.lookUpLater(key, newest);
-    } else if (stored == null || (newest != null && isOlder(stored.version(), newest))) {
-      table.addMissingVersion(key, newest);
-    } else if (!rows.storedRowMatches) {
-      byEvent.add(stored.label(), new Row(Side.STORED, object, stored.version(), 0));
-    }
-  }
-
-  private TableComparison tableOf(String object) {
-    return compared.get(object.substring(0, object.indexOf(' ')));
-  }
-
-  private static String keyOf(String object) {
-    return object.substring(object.indexOf(' ') + 1);
-  }
-
-  private static boolean isOlder(long version, Row than) {
-    return Long.compareUnsigned(version, than.version()) < 0;
-  }
-
-  @Override
-  public void close() {
-    byObject.close();
-    byEvent.close();
-  }
-
-  /**
-   * Counts the stored object rows that could not be derived again from their origin event; there is
-   * one instance for each event. The rows count as unverified if the event has an {@link
-   * Side#UNREAD} marker, which must be added first, and as differing otherwise.
-   */
-  private final class UnmatchedRows {
-    final String event;
-    boolean isUnread;
-
-    UnmatchedRows(String event) {
-      this.event = event;
-    }
-
-    void add(Row row) {
-      if (row.side() == Side.UNREAD) {
-        isUnread = true;
-      } else if (isUnread) {
-        tableOf(row.label()).findings.addUnverified();
-      } else {
-        String text =
-            "has a row that event " + event + " does not produce, or that event is not stored";
-        tableOf(row.label()).findings.addDifference(keyOf(row.label()), text);
+      ObjectTable.Digest row = table.digest(object);
+      // An erasure updates the payload and the row separately, and may change where a text is cut.
+      isUnverifiable |= row.isErased();
+      if (!rows.mark(hash(table, row)) && !isLater(event)) {
+        Map<String, Origin> keys = pending.computeIfAbsent(table, any -> new HashMap<>());
+        keys.merge(row.key(), row.origin(), (old, next) -> isOlder(old, next) ? next : old);
+        if (keys.size() == MAX_PENDING_KEYS) {
+          lookUp(table);
+        }
       }
     }
-  }
-
-  /** The stored row and the derived versions of one object. The stored row must be added first. */
-  private static final class ObjectRows {
-    final String object;
-    @Nullable Row stored;
-    @Nullable Row newest;
-
-    /** Whether an event produces exactly the stored row. */
-    boolean storedRowMatches;
-
-    ObjectRows(String object) {
-      this.object = object;
-    }
-
-    void add(Row row) {
-      if (row.side() == Side.STORED) {
-        stored = row;
-        return;
-      }
-      storedRowMatches |=
-          stored != null
-              && stored.equals(new Row(Side.STORED, row.label(), row.version(), row.checksum()));
-      if (row.side() == Side.AUDITED && (newest == null || isOlder(newest.version(), row))) {
-        newest = row;
-      }
+    if (isUnverifiable) {
+      origins.mark(MarkedHashes.hash(event.identity()));
     }
   }
 
-  /**
-   * Compares one object table. A partial audit reads only the rows of the audited events, so an
-   * object can seem to be missing although another event has stored it. Before reporting such
-   * objects, this class looks them up by key, in batches.
-   */
-  private final class TableComparison {
-    final ObjectTable table;
-    final ObjectFindings findings;
-    final Map<String, Row> pendingLookups = new HashMap<>();
-    int pendingLength;
-
-    TableComparison(ObjectTable table) {
-      this.table = table;
-      this.findings = new ObjectFindings(table.name());
+  private boolean isLater(StoredEvent event) {
+    if (offsets.isEmpty() || !offsets.get().isTopic(event.topicId())) {
+      return false;
     }
+    Range range = offsets.get().ranges().get(event.partition());
+    return range == null || event.offset() >= range.to();
+  }
 
-    void addMissingVersion(String key, Row newest) {
-      findings.addDifference(
-          key, "lacks version " + newest.version() + " of event " + newest.label());
-    }
-
-    void lookUpLater(String key, Row newest) {
-      int length = Sql.encodedLength("[" + key + "]"); // also covers a separating comma
-      if (pendingLength + length > Sql.MAX_VALUE_LENGTH) {
-        lookUp();
+  /** Looks up a table's pending keys, in as few queries as the size of a parameter allows. */
+  private void lookUp(ObjectTable table) {
+    Map<String, Origin> batch = new HashMap<>();
+    int length = 0;
+    for (Map.Entry<String, Origin> object : new TreeMap<>(pending.get(table)).entrySet()) {
+      int keyLength = Sql.encodedLength("[" + object.getKey() + "]"); // also covers a comma
+      if (length + keyLength > Sql.MAX_VALUE_LENGTH) {
+        requireVersions(table, batch);
+        batch = new HashMap<>();
+        length = 0;
       }
-      pendingLookups.put(key, newest);
-      pendingLength += length;
+      batch.put(object.getKey(), object.getValue());
+      length += keyLength;
     }
+    if (!batch.isEmpty()) {
+      requireVersions(table, batch);
+    }
+    pending.get(table).clear();
+  }
 
-    void lookUp() {
-      if (pendingLookups.isEmpty()) {
-        return;
-      }
-      table.readDigests(
-          clickHouse,
-          table.hasKeyIn(pendingLookups.keySet()),
-          row ->
-              pendingLookups.computeIfPresent(
-                  row.key(),
-                  (key, newest) -> isOlder(row.origin().version(), newest) ? newest : null));
-      pendingLookups.forEach(this::addMissingVersion);
-      pendingLookups.clear();
-      pendingLength = 0;
-    }
+  private void requireVersions(ObjectTable table, Map<String, Origin> newest) {
+    Map<String, ObjectTable.Digest> stored = new HashMap<>();
+    table.readDigests(
+        clickHouse, table.hasKeyIn(newest.keySet()), row -> stored.put(row.key(), row));
+    ObjectFindings found = findings.get(table);
+    newest.forEach(
+        (key, origin) -> {
+          ObjectTable.Digest row = stored.get(key);
+          if (found.differs(key)) {
+            return;
+          }
+          if (row == null || (kind != AuditScope.Kind.FULL && !rows.contains(hash(table, row)))) {
+            found.addObject();
+          }
+          if (row == null || isOlder(row.origin(), origin)) {
+            found.addDifference(
+                key, "lacks version " + origin.version() + " of event " + eventOf(origin));
+          }
+        });
+  }
+
+  private void explainUnmarkedRows(ObjectTable table, Sql condition) {
+    ObjectFindings found = findings.get(table);
+    table.readDigests(
+        clickHouse,
+        condition,
+        row -> {
+          if (!rows.isUnmarked(hash(table, row)) || found.differs(row.key())) {
+            return;
+          }
+          String event = eventOf(row.origin());
+          if (origins.isUnmarked(MarkedHashes.hash(event))) {
+            found.addDifference(
+                row.key(),
+                "has a row that event " + event + " does not produce, or that event is not stored");
+          } else {
+            found.addUnverified();
+          }
+        });
+  }
+
+  private static long hash(ObjectTable table, ObjectTable.Digest row) {
+    return MarkedHashes.hash(table.name() + row.key() + row.checksum());
+  }
+
+  private static String eventOf(Origin origin) {
+    return origin.org() + ":" + origin.source() + ":" + origin.eventId();
+  }
+
+  private static boolean isOlder(Origin origin, Origin than) {
+    return Long.compareUnsigned(origin.version(), than.version()) < 0;
   }
 }

@@ -1,7 +1,8 @@
 package dev.hookline.audit;
 
-import java.util.ArrayList;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** What {@link ObjectComparison} found in one table. */
 public final class ObjectFindings {
@@ -10,7 +11,7 @@ public final class ObjectFindings {
   public static final int MAX_DIFFERENCES = 1_000;
 
   private final String table;
-  private final List<String> differences = new ArrayList<>();
+  private final SortedMap<String, String> differences = new TreeMap<>();
   private long objects;
   private long differing;
   private long unverified;
@@ -43,7 +44,12 @@ public final class ObjectFindings {
 
   /** Returns a sentence for each differing object, sorted, up to {@link #MAX_DIFFERENCES}. */
   public List<String> differences() {
-    return differences.stream().sorted().toList();
+    return List.copyOf(differences.values());
+  }
+
+  /** Returns whether an object is among the {@link #differences}. */
+  boolean differs(String key) {
+    return differences.containsKey(key);
   }
 
   void addObject() {
@@ -56,7 +62,7 @@ public final class ObjectFindings {
 
   void addDifference(String key, String text) {
     if (differing++ < MAX_DIFFERENCES) {
-      differences.add(key + " " + text);
+      differences.put(key, key + " " + text);
     }
   }
 }

@@ -21,9 +21,7 @@ final class ParallelSlices {
   /** A range is not split into slices smaller than this, because each slice costs extra queries. */
   private static final int MIN_RECORDS = 10_000;
 
-  /**
-   * The number of threads. Each has a Kafka consumer, and keeps up to two ClickHouse cores busy.
-   */
+  /** The number of threads. Each keeps up to two ClickHouse cores busy. */
   private static final int THREADS = Math.min(8, Runtime.getRuntime().availableProcessors());
 
   private ParallelSlices() {}
@@ -38,9 +36,8 @@ final class ParallelSlices {
     ExecutorService threads = Executors.newFixedThreadPool(THREADS);
     try {
       List<Future<T>> running =
-          LongStream.range(0, count)
-              .mapToObj(
-                  index -> threads.submit(() -> comparison.apply(slice(offsets, index, count))))
+          split(offsets, count).stream()
+              .map(slice -> threads.submit(() -> comparison.apply(slice)))
               .toList();
       List<T> results = new ArrayList<>();
       for (Future<T> result : running) {
@@ -54,6 +51,11 @@ final class ParallelSlices {
     } finally {
       threads.shutdownNow();
     }
+  }
+
+  /** Splits offset ranges into this many consecutive slices. */
+  static List<OffsetRanges> split(OffsetRanges offsets, long count) {
+    return LongStream.range(0, count).mapToObj(index -> slice(offsets, index, count)).toList();
   }
 
   /**

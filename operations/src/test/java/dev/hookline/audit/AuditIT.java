@@ -86,6 +86,17 @@ class AuditIT extends AuditedLog {
   }
 
   @Test
+  void oneChangedByteOfAPayloadIsAMismatch() throws Exception {
+    run(
+        "ALTER TABLE normalized_events UPDATE payload = replaceOne(payload, '\\n ', '  ') WHERE event_id = 'b' SETTINGS mutations_sync = 2");
+
+    AuditReport report = audit(TIMEOUT);
+
+    assertThat(report.failedFields()).containsExactly("payload_mismatch");
+    assertThat(report.examples().get(0).detail()).contains("partition 0, offset 1", "payload");
+  }
+
+  @Test
   void aMissingPayloadPassesOnlyIfTheRetentionDeletedIt() throws Exception {
     run(
         "ALTER TABLE normalized_events UPDATE payload = NULL WHERE true SETTINGS mutations_sync = 2");

@@ -173,31 +173,17 @@ class ContinuousAuditIT extends AuditedLog {
   }
 
   @Test
-  void anAuditTakesFewerRecordsIfTheirPayloadsAreLarge() throws Exception {
-    run(
-        "ALTER TABLE normalized_events UPDATE payload_size = 500000000 WHERE payload IS NOT NULL SETTINGS mutations_sync = 2");
-
-    try (ContinuousAudit audit = open(writer(), Duration.ZERO, 2 * 4)) {
-      // The sizes now differ from the hourly counts, and only a repeated difference is stored.
-      AuditReport report = audit.poll().orElse(null);
-      report = report == null ? audit.poll().orElseThrow() : report;
-      assertThat(report.offsets().ranges().get(0)).isEqualTo(new Range(0, 2));
-    }
-  }
-
-  @Test
-  void aHoleAfterTheGoodAuditOfARestoredCopyIsFoundBeforeTheNextAuditIsDue() throws Exception {
+  void aHoleAfterTheGoodAuditOfARestoredCopyIsFoundByTheNextAudit() throws Exception {
     commit(1, 0);
     try (ContinuousAudit audit = open(writer(), NEVER_DUE, 100)) {
       assertThat(audit.poll().orElseThrow().passed()).isTrue();
     }
-    try (ContinuousAudit audit = open(writer(), NEVER_DUE, 100)) {
-      commit(5, 2);
-      assertThat(audit.poll()).isEmpty();
-      assertThat(audit.poll()).as("duplicates and rejects are no missing rows").isEmpty();
-
-      run("DELETE FROM normalized_events WHERE event_id = 'b'");
+    commit(5, 2);
+    run("DELETE FROM normalized_events WHERE event_id = 'b'");
+    try (ContinuousAudit audit = open(writer(), Duration.ZERO, 100)) {
       assertThat(audit.poll().orElseThrow().findings().lost()).isOne();
+    }
+    try (ContinuousAudit audit = open(writer(), NEVER_DUE, 100)) {
       assertThat(audit.poll()).as("a failure is not repeated at once").isEmpty();
     }
     assertThat(Completeness.of(status()).title()).isEqualTo("Events are missing");
@@ -372,6 +358,15 @@ class ContinuousAuditIT extends AuditedLog {
         "rows read: %d at %d events, %d at ten times as many%n", small, SMALL_HISTORY, large);
     assertThat(small).isPositive();
     assertThat(large).isLessThanOrEqualTo(2 * small);
+  }
+
+  @Test
+  void aRowAtAnOffsetThatKafkaNeverHadIsInvented() throws Exception {
+    writeAgain("'b'", "'y' AS event_id, 4711 AS kafka_offset, generateUUIDv7() AS ingest_block");
+    try (ContinuousAudit audit = open(writer(), NEVER_DUE, 100)) {
+      audit.poll();
+      assertThat(audit.poll().orElseThrow().failedFields()).containsExactly("invented");
+    }
   }
 
   /**

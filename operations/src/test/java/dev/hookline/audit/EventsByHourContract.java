@@ -6,13 +6,9 @@ import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.clients.kafka.OffsetRanges;
 import dev.hookline.schema.MigratedDatabase;
-import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -78,11 +74,10 @@ abstract class EventsByHourContract {
     insert(SECOND, ROWS);
     assertThat(rows(BY_HOUR)).containsExactly("push 10:00 4 15");
     assertThat(differing()).isEqualTo("1 0 1");
-    assertThat(summary().get(3))
+    assertThat(summary(10).examples())
         .contains(
             "2024-05-01T10:00Z acme github push: the rows say 2 events of 15 bytes on average, the"
                 + " view says 4 of 15");
-    assertThat(rows(queries().physicalDuplicates(5))).containsExactly("0 1 2 2", "0 1 2 2");
 
     refill();
     assertThat(rows(BY_HOUR)).as("filled again").containsExactly("push 10:00 2 15");
@@ -105,36 +100,22 @@ abstract class EventsByHourContract {
   }
 
   @Test
-  void aCellWithAnEventBeyondTheAuditedOffsetsIsNotCompared() {
+  void aBlockWithAnEventBeyondTheAuditedOffsetsIsNotCompared() {
     insert(FIRST, ROWS);
     insert(SECOND, List.of(row("star", "d", "10:00:00", 7)));
     run("TRUNCATE TABLE events_by_hour");
-    OffsetRanges before = new OffsetRanges(Map.of(0, new OffsetRanges.Range(0, 1)));
-    Sql sql = new AuditQueries(before).viewSummary();
-    assertThat(rows(sql).get(0)).startsWith("0 2 0");
+    assertThat(summary(1).cells()).isZero();
   }
 
   @Test
   void aPartialAuditComparesItsHoursHoweverManyThereAre() {
-    insert(FIRST, List.of(row("star", "a", "10:00:00", 7)));
-    AuditQueries partial =
-        new AuditQueries(new OffsetRanges(Map.of(0, new OffsetRanges.Range(0, 10))), true);
-    Instant hour = Instant.parse("2024-05-01T10:00:00Z");
     for (int count : List.of(0, 1, 3_000, 20_000)) {
-      List<Instant> hours =
-          Stream.iterate(hour, previous -> previous.plusSeconds(3_600)).limit(count).toList();
-      assertThat(rows(partial.near(hours).viewSummary()).get(0))
-          .startsWith(count == 0 ? "0 0 0" : "1 0 0");
+      run(
+          "INSERT INTO normalized_events (event_id, event_time, ingest_block) SELECT toString(number), toDateTime(3600 * number), toUUID('%s') FROM numbers(%d) WHERE toString(number) NOT IN (SELECT event_id FROM normalized_events)"
+              .formatted(UUID.randomUUID(), count));
+      assertThat(comparison(10, AuditScope.Kind.SINCE).compareEventHours().counts())
+          .isEqualTo(new AuditReport.Aggregates(count, 0, 0));
     }
-  }
-
-  @Test
-  void theAuditLooksUpTheLongestIds() {
-    insert(FIRST, List.of(row("star", "a", "10:00:00", 7)));
-    List<String> ids =
-        new ArrayList<>(Collections.nCopies(AuditQueries.MAX_EVENT_IDS, "'".repeat(255)));
-    ids.set(ids.size() - 1, "a");
-    assertThat(queries().rowsWithIds(ids).stream().flatMap(sql -> rows(sql).stream())).hasSize(1);
   }
 
   @Test
@@ -177,18 +158,19 @@ abstract class EventsByHourContract {
         .formatted(type, id, time, time, size);
   }
 
-  private AuditQueries queries() {
-    return new AuditQueries(new OffsetRanges(Map.of(0, new OffsetRanges.Range(0, 10))));
+  private HourComparison comparison(long end, AuditScope.Kind kind) {
+    OffsetRanges offsets = new OffsetRanges(Map.of(0, new OffsetRanges.Range(0, end)));
+    return new HourComparison(writer, new AuditScope(offsets, kind), () -> false);
   }
 
   /** The numbers of compared, unverified and differing cells. */
   private String differing() {
-    return String.join(" ", summary().subList(0, 3));
+    HourComparison.Summary summary = summary(10);
+    return summary.cells() + " " + summary.unverifiedCells() + " " + summary.differingCells();
   }
 
-  /** The columns of the audit's summary. */
-  private List<String> summary() {
-    return List.of(rows(queries().viewSummary()).get(0).split(" ", 4));
+  private HourComparison.Summary summary(long end) {
+    return comparison(end, AuditScope.Kind.FULL).compareEventHours();
   }
 
   private void run(String sql) {

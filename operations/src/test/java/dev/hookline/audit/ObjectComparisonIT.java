@@ -58,6 +58,11 @@ class ObjectComparisonIT {
             changed -> assertThat(changed).contains("3) has a row that event acme:github:3"),
             notGiven -> assertThat(notGiven).contains("5) has a row that event acme:github:3"),
             noEvent -> assertThat(noEvent).contains("6) has a row that event acme:github:9"));
+
+    List<ObjectFindings> inPasses =
+        new ObjectComparison(analyst, Optional.empty(), AuditScope.Kind.FULL, step -> {})
+            .run(/* rowsPerPass= */ 5, () -> {});
+    assertThat(totals(inPasses)).isEqualTo(totals(compare(0, 5, false, () -> {})));
   }
 
   @Test
@@ -103,11 +108,9 @@ class ObjectComparisonIT {
   private static List<ObjectFindings> compare(
       long from, long to, boolean partial, Runnable meanwhile) {
     OffsetRanges offsets = new OffsetRanges(Map.of(0, new OffsetRanges.Range(from, to)));
-    try (var comparison = new ObjectComparison(analyst, Optional.of(offsets), partial, s -> {})) {
-      comparison.readTables();
-      meanwhile.run();
-      return comparison.compare();
-    }
+    AuditScope.Kind kind = partial ? AuditScope.Kind.SINCE : AuditScope.Kind.FULL;
+    return new ObjectComparison(analyst, Optional.of(offsets), kind, step -> {})
+        .run(ObjectComparison.ROWS_PER_PASS, meanwhile);
   }
 
   private static AuditReport.Objects totals(List<ObjectFindings> tables) {

@@ -117,11 +117,13 @@ public final class ClickHouseClient {
 
   /**
    * Returns a copy of this client that sends the given query settings with every statement. They
-   * replace all settings from an earlier call of this method.
+   * replace all settings from an earlier call of this method, except for {@code log_comment}.
    */
   public ClickHouseClient withSettings(Map<String, String> settings) {
-    return new ClickHouseClient(
-        url, user, password, database, timeout, Map.copyOf(settings), hasServerTimeout);
+    Map<String, String> all = new HashMap<>(commonSettings);
+    all.keySet().retainAll(List.of("log_comment"));
+    all.putAll(settings);
+    return new ClickHouseClient(url, user, password, database, timeout, all, hasServerTimeout);
   }
 
   public URI url() {

@@ -117,6 +117,14 @@ public record OffsetRanges(String topicId, Map<Integer, Range> ranges) {
     return "(%s AND NOT %s)".formatted(IS_TOPIC_SQL, inAnyPartition(beforeEnd));
   }
 
+  /**
+   * Like {@link #beyondSql}, but only for the partitions of these ranges, so that ClickHouse can
+   * use its index on the offsets.
+   */
+  public String laterSql() {
+    return "(%s AND %s)".formatted(IS_TOPIC_SQL, inAnyPartition("kafka_offset >= {to_%1$s:Int64}"));
+  }
+
   /** Returns the query parameters that {@link #containsSql} and the other SQL conditions need. */
   public Map<String, Object> parameters() {
     Map<String, Object> values = new HashMap<>();

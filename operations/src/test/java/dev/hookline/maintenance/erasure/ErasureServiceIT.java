@@ -4,8 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import dev.hookline.audit.AuditQueries;
+import dev.hookline.audit.HourComparison;
 import dev.hookline.audit.ObjectComparison;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.kafka.OffsetRanges;
@@ -249,12 +248,10 @@ class ErasureServiceIT {
     assertThat(numbers()).isEqualTo(numbersBefore);
     assertThat(ObjectComparison.ofIdleJob(writer))
         .allSatisfy(table -> assertThat(table.differences()).isEmpty());
-    AuditQueries audit =
-        new AuditQueries(new OffsetRanges(Map.of(0, new OffsetRanges.Range(0, 1))));
-    JsonNode summary = writer.query(audit.aggregateSummary()).at("/data/0");
-    assertThat(summary.path("cells").asLong())
-        .isGreaterThan(summary.path("unverified_cells").asLong());
-    assertThat(summary.path("examples")).isEmpty();
+    HourComparison.Summary hours =
+        HourComparison.ofIdleJob(writer, new OffsetRanges(Map.of(0, new OffsetRanges.Range(0, 1))));
+    assertThat(hours.cells()).isGreaterThan(hours.unverifiedCells());
+    assertThat(hours.examples()).isEmpty();
   }
 
   /** Returns the tables in which any column of any stored row has one of Barbara's strings. */
