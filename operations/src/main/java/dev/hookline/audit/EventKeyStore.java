@@ -1,47 +1,67 @@
 package dev.hookline.audit;
 
+import dev.hookline.audit.LossDetector.Partition;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
-import java.util.Collection;
 import java.util.List;
 import java.util.UUID;
 
 /**
  * Reads and updates the {@code event_keys} table, which has a hash of each event that was ever
  * stored, and compares it with {@code normalized_events} to find vanished events. It reads no
- * payloads, and ClickHouse spills the keys to disk if necessary.
+ * payloads.
+ *
+ * <p>It first compares the count and the sum of the keys in each of a month's 4,096 buckets, which
+ * takes constant memory. Only the buckets that differ, as they do after a merged duplicate, are
+ * grouped by key, on disk if necessary.
  */
 final class EventKeyStore {
 
   /**
-   * Selects, for each event key, whether the event is stored, expected to be stored, or lost. Keys
-   * that were inserted after the comparison began never count as lost, because the query does not
-   * read both tables at the same instant and could miss their events.
+   * Selects the keys and the events. A row is new if it was inserted after the {@link Partition}
+   * was read. A restored row keeps the block number that it had on another server, so the last
+   * block in the name of its part limits that number.
+   */
+  private static final String ROWS =
+      """
+      SELECT toUInt32(_partition_id) AS month, payload_time, event_key, false AS is_event, accepted_writes,
+          ${block} >= {next_key_blocks:Array(Int64)}[indexOf({months:Array(UInt32)}, month)] AS is_new
+      FROM event_keys ${final} WHERE _partition_id IN {partitions:Array(String)}
+      UNION ALL
+      SELECT toUInt32(_partition_id) AS month, payload_time, sipHash64(org, source, event_id), true, 0,
+          ${block} >= {next_event_blocks:Array(Int64)}[indexOf({months:Array(UInt32)}, month)]
+      FROM normalized_events WHERE _partition_id IN {partitions:Array(String)}"""
+          .replace("${block}", "least(_block_number, toUInt64(splitByChar('_', _part)[3]))");
+
+  /** Selects the buckets whose events and keys differ, or that have an accepted loss. */
+  private static final String DIFFERING_BUCKETS =
+      """
+      SELECT month, groupArray(bucket) AS buckets FROM (
+          SELECT month, event_key % 4096 AS bucket FROM (${rows}) WHERE NOT is_new OR accepted_writes > 0
+          GROUP BY month, bucket
+          HAVING countIf(is_event) <> countIf(NOT is_event) OR max(accepted_writes) > 0
+              OR sumIf(event_key, is_event) <> sumIf(event_key, NOT is_event))
+      GROUP BY month ORDER BY month""";
+
+  /**
+   * Selects, for each event key, whether the event is stored, expected to be stored, or lost. A new
+   * key needs no event and a new event needs no key, because the query does not read both tables at
+   * the same instant and could miss the other half of an insert.
    */
   private static final String KEYS =
       """
       SELECT month, event_key, min(payload_time) AS time, max(is_event) AS is_stored,
           countIf(NOT is_event AND accepted_writes = 0) AS writes,
           writes > max(accepted_writes) AS is_expected,
-          is_expected AND NOT is_stored AND NOT max(is_new) AS is_lost
-      FROM (
-          SELECT toYYYYMM(payload_time) AS month, payload_time, event_key, false AS is_event, accepted_writes,
-              _block_number >= {next_blocks:Array(Int64)}[indexOf({key_months:Array(UInt32)}, month)] AS is_new
-          FROM event_keys FINAL WHERE _partition_id IN {partitions:Array(String)}
-          UNION ALL
-          SELECT toYYYYMM(payload_time), payload_time, sipHash64(org, source, event_id), true, 0, false
-          FROM normalized_events WHERE _partition_id IN {partitions:Array(String)})
+          is_expected AND NOT is_stored AND NOT max(is_new) AS is_lost,
+          NOT is_expected AND max(is_event AND NOT is_new) AS is_unrecorded
+      FROM (${rows}) WHERE event_key % 4096 IN {buckets:Array(UInt16)}
       GROUP BY month, event_key""";
-
-  private static final String NEXT_BLOCKS =
-      """
-      SELECT toUInt32(partition_id) AS month, max(max_block_number) + 1 AS block FROM system.parts
-      WHERE database = currentDatabase() AND table = 'event_keys' AND active GROUP BY month""";
 
   private static final String COMPARE =
       """
       SELECT month, countIf(is_lost) AS lost, countIf(NOT is_expected AND NOT is_stored) AS accepted,
-          countIf(is_stored AND NOT is_expected) AS unrecorded
+          countIf(is_unrecorded) AS unrecorded
       FROM (${keys}) GROUP BY month ORDER BY month
       SETTINGS max_bytes_before_external_group_by = 250000000""";
 
@@ -61,7 +81,7 @@ final class EventKeyStore {
    */
   record Difference(long month, long lost, long accepted, long unrecorded) {}
 
-  private record NextBlock(long month, long block) {}
+  private record DifferingBuckets(long month, List<Long> buckets) {}
 
   private final ClickHouseClient clickHouse;
 
@@ -69,43 +89,60 @@ final class EventKeyStore {
     this.clickHouse = clickHouse;
   }
 
-  /**
-   * Compares the events of the given months with their keys. Months without any data are omitted.
-   */
-  List<Difference> compare(Collection<Long> months) {
-    return clickHouse.list(Sql.of(COMPARE).with("keys", keys(months)), Difference.class);
+  /** Compares the events of the given months with their keys. Months that agree may be omitted. */
+  List<Difference> compare(List<Partition> months) {
+    return differingKeys(months).stream()
+        .flatMap(
+            keys -> clickHouse.list(Sql.of(COMPARE).with("keys", keys), Difference.class).stream())
+        .toList();
   }
 
   /**
    * Adds a key for each stored event that has none. A restore from a backup can leave such events,
    * because it does not trigger the materialized view that writes the keys.
    */
-  void recordStored(Collection<Long> months) {
-    insert(months, "is_stored AND NOT is_expected", "0");
+  void recordStored(List<Partition> months) {
+    insert(months, "is_unrecorded", "0");
   }
 
   /**
    * Accepts the loss of the vanished events in these months, so that they are no longer reported.
    * If such an event is stored again and vanishes again, that is a new loss.
    */
-  void acceptLost(Collection<Long> months) {
+  void acceptLost(List<Partition> months) {
     insert(months, "is_lost", "writes");
   }
 
-  private void insert(Collection<Long> months, String condition, String acceptedWrites) {
-    clickHouse.execute(
-        Sql.of(INSERT)
-            .with("keys", keys(months))
-            .with("condition", condition)
-            .with("accepted_writes", acceptedWrites)
-            .bind("block", UUID.randomUUID()));
+  private void insert(List<Partition> months, String condition, String acceptedWrites) {
+    for (Sql keys : differingKeys(months)) {
+      clickHouse.execute(
+          Sql.of(INSERT)
+              .with("keys", keys)
+              .with("condition", condition)
+              .with("accepted_writes", acceptedWrites)
+              .bind("block", UUID.randomUUID()));
+    }
   }
 
-  private Sql keys(Collection<Long> months) {
-    List<NextBlock> next = clickHouse.list(Sql.of(NEXT_BLOCKS), NextBlock.class);
-    return Sql.of(KEYS)
-        .bind("partitions", months.stream().map(String::valueOf).toList())
-        .bind("key_months", next.stream().map(NextBlock::month).toList())
-        .bind("next_blocks", next.stream().map(NextBlock::block).toList());
+  /** Returns, for each month that differs, the query for the keys of its differing buckets. */
+  private List<Sql> differingKeys(List<Partition> months) {
+    Sql rows =
+        Sql.of(ROWS)
+            .bind("months", months.stream().map(Partition::month).toList())
+            .bind("next_key_blocks", months.stream().map(Partition::nextKeyBlock).toList())
+            .bind("next_event_blocks", months.stream().map(Partition::nextEventBlock).toList());
+    // The sums do without FINAL, because a repeated key can only make its bucket differ.
+    Sql sums =
+        Sql.of(DIFFERING_BUCKETS)
+            .with("rows", rows.with("final", ""))
+            .bind("partitions", months.stream().map(month -> "" + month.month()).toList());
+    return clickHouse.list(sums, DifferingBuckets.class).stream()
+        .map(
+            found ->
+                Sql.of(KEYS)
+                    .with("rows", rows.with("final", "FINAL"))
+                    .bind("partitions", List.of("" + found.month()))
+                    .bind("buckets", found.buckets()))
+        .toList();
   }
 }

@@ -1,6 +1,7 @@
 package dev.hookline.audit;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Comparator.comparingLong;
 
 import dev.hookline.audit.EventKeyStore.Difference;
 import dev.hookline.clients.Sleeper;
@@ -9,12 +10,13 @@ import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.status.StoredLosses;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.function.Predicate;
+import java.util.Optional;
+import java.util.function.BinaryOperator;
 
 /**
  * Finds stored events that have vanished from ClickHouse, whatever their age, and stores the result
@@ -22,7 +24,7 @@ import java.util.function.Predicate;
  *
  * <p>An insert adds the same number of rows to {@code normalized_events} and to {@code event_keys}.
  * If the difference between their row counts changes, rows may have been lost, or duplicates may
- * just have been merged. {@link #check} then compares the partition key by key. It also compares
+ * just have been merged. {@link #check} then compares the partition with its keys. It also compares
  * unchanged partitions once a day.
  *
  * <p>All state is in ClickHouse. Each method may be interrupted, repeated, or run in two processes.
@@ -31,13 +33,10 @@ public final class LossDetector {
 
   private static final Duration STATEMENT_TIMEOUT = Duration.ofHours(1);
 
-  /**
-   * How often to read the row counts again if they suggest a loss, before comparing key by key. The
-   * counts of the two tables differ briefly during each insert, which looks like a loss.
-   */
-  private static final int MAX_REREADS = 2;
+  /** How often to read the row counts while an insert seems to be half-way. */
+  private static final int MAX_READINGS = 30;
 
-  private static final Duration REREAD_DELAY = Duration.ofMillis(150);
+  private static final Duration REREAD_DELAY = Duration.ofMillis(100);
 
   /**
    * Selects each monthly partition's row counts, and whether they suggest a loss or a repair since
@@ -46,7 +45,9 @@ public final class LossDetector {
   private static final String PARTITIONS =
       """
       SELECT month, parts.events AS event_rows, parts.keys AS key_rows, parts.deleted AS last_delete,
-          toBool(parts.events - parts.keys <> last.event_rows - last.key_rows OR parts.deleted <> last.last_delete
+          next_event_block, next_key_block,
+          parts.events - parts.keys - (last.event_rows - last.key_rows) AS surplus,
+          toBool(surplus <> 0 OR parts.deleted <> last.last_delete
               OR (last.lost > 0 AND parts.events <> last.event_rows)) AS has_changed,
           toBool(abs(dateDiff('hour', last.checked_at, now())) >= 24) AS is_due,
           greatest(now64(3), last.checked_at + toIntervalMillisecond(1)) AS read_at
@@ -54,6 +55,8 @@ public final class LossDetector {
           SELECT toUInt32(partition_id) AS month,
               toInt64(sumIf(rows, table = 'normalized_events')) AS events,
               toInt64(sumIf(rows, table = 'event_keys')) AS keys,
+              maxIf(max_block_number + 1, table = 'normalized_events') AS next_event_block,
+              maxIf(max_block_number + 1, table = 'event_keys') AS next_key_block,
               toInt64(maxIf(data_version, has_lightweight_delete)) AS deleted
           FROM system.parts
           WHERE database = currentDatabase() AND table IN ('normalized_events', 'event_keys') AND active
@@ -62,11 +65,19 @@ public final class LossDetector {
       FULL JOIN (SELECT * FROM loss_checks FINAL) AS last USING (month)
       ORDER BY last.checked_at, month SETTINGS join_use_nulls = 0""";
 
-  private record Partition(
+  /**
+   * One reading of a month's parts.
+   *
+   * @param surplus how many more rows of events than of keys were added since the last comparison
+   */
+  record Partition(
       long month,
       long eventRows,
       long keyRows,
       long lastDelete,
+      long nextEventBlock,
+      long nextKeyBlock,
+      long surplus,
       boolean hasChanged,
       boolean isDue,
       Instant readAt) {}
@@ -88,19 +99,17 @@ public final class LossDetector {
    * all known losses.
    */
   public StoredLosses check() {
-    List<Partition> partitions = partitions();
-    Set<Long> months = months(partitions, Partition::hasChanged);
-    for (int reread = 0; reread < MAX_REREADS && !months.isEmpty(); reread++) {
-      Sleeper.SYSTEM.sleepOrFail(REREAD_DELAY);
-      months.retainAll(months(partitions(), Partition::hasChanged));
-    }
-    partitions.stream().filter(Partition::isDue).limit(1).forEach(due -> months.add(due.month()));
-    return checkMonths(months);
+    List<Partition> partitions = settledPartitions();
+    Optional<Partition> due = partitions.stream().filter(Partition::isDue).findFirst();
+    return checkMonths(
+        partitions.stream()
+            .filter(month -> month.hasChanged() || due.equals(Optional.of(month)))
+            .toList());
   }
 
   /** Searches all partitions for lost events, which reads the id of every event. */
   public StoredLosses checkAll() {
-    return checkMonths(allMonths());
+    return checkMonths(settledPartitions());
   }
 
   /**
@@ -110,7 +119,7 @@ public final class LossDetector {
   public StoredLosses findReadOnly() {
     StoredLosses stored = StoredLosses.read(clickHouse);
     List<Difference> losses =
-        keys.compare(allMonths()).stream().filter(found -> found.lost() > 0).toList();
+        keys.compare(partitions()).stream().filter(found -> found.lost() > 0).toList();
     return new StoredLosses(
         losses.stream().mapToLong(Difference::lost).sum(),
         losses.stream().map(found -> Long.toString(found.month())).toList(),
@@ -127,43 +136,41 @@ public final class LossDetector {
     StoredLosses open = checkAll();
     List<Long> months = open.partitions().stream().map(Long::valueOf).toList();
     if (!months.isEmpty()) {
-      keys.acceptLost(months);
-      compareAndStore(Set.copyOf(months));
+      keys.acceptLost(settledPartitions(months));
+      compareAndStore(settledPartitions(months));
     }
     detachedParts.resolve(open.tables());
     return open;
   }
 
-  private StoredLosses checkMonths(Set<Long> months) {
+  private StoredLosses checkMonths(List<Partition> months) {
     detachedParts.check();
-    Set<Long> withUnrecorded = compareAndStore(months);
+    List<Partition> withUnrecorded = compareAndStore(months);
     if (!withUnrecorded.isEmpty()) {
       keys.recordStored(withUnrecorded);
-      compareAndStore(withUnrecorded);
+      compareAndStore(settledPartitions(withUnrecorded.stream().map(Partition::month).toList()));
     }
     return StoredLosses.read(clickHouse);
   }
 
   /**
    * Compares the events of these months with {@code event_keys}, and stores the results in {@code
-   * loss_checks}. Returns the months that have events without a key.
+   * loss_checks}. Returns the months that have events without a key. The stored row counts are from
+   * before the comparison, so the next check notices a loss during it.
    */
-  private Set<Long> compareAndStore(Set<Long> months) {
-    if (months.isEmpty()) {
-      return Set.of();
+  private List<Partition> compareAndStore(List<Partition> partitions) {
+    if (partitions.isEmpty()) {
+      return List.of();
     }
-    // Read the row counts first, so that the next check notices a loss during this comparison.
-    List<Partition> partitions =
-        partitions().stream().filter(partition -> months.contains(partition.month())).toList();
     Map<Long, Difference> differences = new HashMap<>();
-    keys.compare(months).forEach(found -> differences.put(found.month(), found));
-    Set<Long> withUnrecorded = new HashSet<>();
+    keys.compare(partitions).forEach(found -> differences.put(found.month(), found));
+    List<Partition> withUnrecorded = new ArrayList<>();
     StringBuilder rows = new StringBuilder();
     for (Partition partition : partitions) {
       long month = partition.month();
       Difference found = differences.getOrDefault(month, new Difference(month, 0, 0, 0));
       if (found.unrecorded() > 0) {
-        withUnrecorded.add(month);
+        withUnrecorded.add(partition);
       }
       rows.append(
           "(%s, %s, %s, %s, %s, %s, fromUnixTimestamp64Milli(%s))"
@@ -187,11 +194,26 @@ public final class LossDetector {
     return clickHouse.list(Sql.of(PARTITIONS), Partition.class);
   }
 
-  private Set<Long> allMonths() {
-    return months(partitions(), partition -> true);
+  /**
+   * Reads each month at a moment when no insert is half-way. An insert commits its events before
+   * its keys, so it shows as a surplus that soon goes away, and the lowest reading is the true one.
+   * A surplus that stays, as after a restore, is a change.
+   */
+  private List<Partition> settledPartitions() {
+    Map<Long, Partition> lowest = new LinkedHashMap<>();
+    for (int reading = 1; ; reading++) {
+      for (Partition now : partitions()) {
+        lowest.merge(now.month(), now, BinaryOperator.minBy(comparingLong(Partition::surplus)));
+      }
+      if (reading == MAX_READINGS
+          || lowest.values().stream().allMatch(month -> month.surplus() <= 0)) {
+        return List.copyOf(lowest.values());
+      }
+      Sleeper.SYSTEM.sleepOrFail(REREAD_DELAY);
+    }
   }
 
-  private static Set<Long> months(List<Partition> partitions, Predicate<Partition> filter) {
-    return new HashSet<>(partitions.stream().filter(filter).map(Partition::month).toList());
+  private List<Partition> settledPartitions(List<Long> months) {
+    return settledPartitions().stream().filter(found -> months.contains(found.month())).toList();
   }
 }

@@ -8,6 +8,8 @@ import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.status.StoredLosses;
 import dev.hookline.testsupport.junit.ServersExtension;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -75,6 +77,83 @@ class LossDetectorIT {
   }
 
   @Test
+  void runningInsertsCauseNeitherKeysNorAnotherComparison() {
+    String lastCheck = "SELECT max(checked_at) FROM loss_checks";
+    CompletableFuture<Void> inserts =
+        CompletableFuture.runAsync(() -> IntStream.range(10, 110).forEach(id -> store(id, 1)));
+    while (!inserts.isDone()) {
+      detector.checkAll();
+      String compared = database.value(lastCheck);
+      detector.check();
+      assertThat(database.value(lastCheck)).isEqualTo(compared);
+    }
+    inserts.join();
+
+    assertThat(database.value("SELECT count() FROM event_keys")).isEqualTo("110");
+  }
+
+  @Test
+  void aLossIsFoundAlthoughADuplicateEvensOutTheCounts() {
+    // Of 5,000 keys, many share a bucket. Replace one event with a copy of its neighbour.
+    store(10, 5000);
+    List<String> pair =
+        database.lines(
+            """
+            SELECT arrayJoin(groupArray(2)(event_id)) FROM (
+                SELECT event_id, sipHash64(org, source, event_id) % 4096 AS bucket FROM normalized_events)
+            GROUP BY bucket HAVING count() = 2 ORDER BY bucket LIMIT 2""");
+    run("SYSTEM STOP MERGES event_keys");
+    run("DELETE FROM normalized_events WHERE event_id = '%s'".formatted(pair.get(0)));
+    run("SYSTEM STOP MERGES normalized_events");
+    store(Integer.parseInt(pair.get(1)), 1);
+    run("ALTER TABLE event_keys DROP PART '%s'".formatted(newestPartOfKeys()));
+
+    assertThat(detector.checkAll().events()).isEqualTo(1);
+  }
+
+  @Test
+  void onlyBucketsWhoseSumsDifferAreGroupedByKey() {
+    store(10, 300_000);
+    run("DELETE FROM normalized_events WHERE kafka_offset < 3");
+    Map<String, String> fewGroups = Map.of("max_rows_to_group_by", "10000");
+
+    assertThat(new LossDetector(writer.withSettings(fewGroups)).checkAll().events()).isEqualTo(3);
+  }
+
+  @Test
+  void anEventThatIsStoredUnderAnotherTimeIsNoLoss() {
+    run(
+        """
+        INSERT INTO normalized_events (org, source, event_id, payload_time, ingest_block)
+        SELECT 'acme', 'github', '0', '2024-05-20', generateUUIDv7()""");
+    run("DELETE FROM normalized_events WHERE event_id = '0' AND payload_time < '2024-05-20'");
+
+    assertThat(detector.checkAll()).isEqualTo(StoredLosses.NONE);
+  }
+
+  @Test
+  void restoredRowsAreNotNewWhateverTheirBlockNumbers() {
+    for (String table : List.of("normalized_events", "event_keys")) {
+      // A restored part is numbered anew, but its rows keep the numbers of the other server.
+      run("CREATE TABLE other AS " + table);
+      run("ALTER TABLE other ATTACH PARTITION 202405 FROM " + table);
+      for (int block = 0; block < 5; block++) {
+        run("ALTER TABLE other REPLACE PARTITION 202405 FROM " + table);
+      }
+      run("OPTIMIZE TABLE other FINAL");
+      run("CREATE OR REPLACE TABLE %s AS other".formatted(table));
+      run("ALTER TABLE %s ATTACH PARTITION 202405 FROM other".formatted(table));
+      run("DROP TABLE other SYNC");
+    }
+    run(
+        "ALTER TABLE event_keys DELETE WHERE event_key = sipHash64('acme', 'github', '0') SETTINGS mutations_sync = 2");
+    detector.checkAll();
+
+    run("TRUNCATE TABLE normalized_events");
+    assertThat(detector.check().events()).isEqualTo(10);
+  }
+
+  @Test
   void anAcceptanceCoversNoLaterLossEvenOfTheSameEvent() {
     run("DELETE FROM normalized_events WHERE kafka_offset < 3");
     assertThat(detector.accept().events()).isEqualTo(3);
@@ -124,6 +203,10 @@ class LossDetectorIT {
       run(
           "ALTER TABLE events_by_hour DROP DETACHED PARTITION ID 'all' SETTINGS allow_drop_detached = 1");
     }
+  }
+
+  private String newestPartOfKeys() {
+    return database.value("SELECT argMax(_part, _block_number) FROM event_keys");
   }
 
   private void store(int first, int count) {
