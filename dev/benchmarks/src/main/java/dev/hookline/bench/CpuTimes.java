@@ -51,8 +51,7 @@ public record CpuTimes(Map<ManagedService, Long> nanosByService, Map<Path, Long>
         Path path = thread.toPath();
         try {
           if (Files.readString(path.resolve("comm")).contains(" Compiler")) {
-            times.put(
-                path, Long.parseLong(Files.readString(path.resolve("schedstat")).split(" ", 2)[0]));
+            times.put(path, threadNanos(path));
           }
         } catch (IOException e) {
           // The thread has ended.
@@ -60,6 +59,11 @@ public record CpuTimes(Map<ManagedService, Long> nanosByService, Map<Path, Long>
       }
     }
     return times;
+  }
+
+  /** Returns the CPU time of the thread with this directory under {@code /proc}. */
+  static long threadNanos(Path thread) throws IOException {
+    return Long.parseLong(Files.readString(thread.resolve("schedstat")).split(" ", 2)[0]);
   }
 
   /** Returns the CPU time that a running process has used, in nanoseconds. */

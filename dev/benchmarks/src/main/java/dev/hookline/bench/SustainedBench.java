@@ -60,7 +60,7 @@ public final class SustainedBench extends Benchmark {
       SELECT (SELECT count() FROM normalized_events) AS events, (SELECT count() FROM typed_payments) AS typed, (%s) AS rollup,
           (SELECT now() - toDateTime(max(received_at)) FROM hookline_own.payments_current) AS state_seconds,
           (SELECT now() - toDateTime(ifNull(max(complete_until), now())) FROM v_audits) AS audit_seconds,
-          (SELECT count() FROM system.parts WHERE active) AS parts"""
+          (SELECT count() FROM system.parts WHERE active AND database <> 'system') AS parts"""
           .formatted(ROLLUP_CENTS);
 
   private record Sample(
@@ -85,7 +85,9 @@ public final class SustainedBench extends Benchmark {
   protected void measure(DataDirectory directory) throws IOException, InterruptedException {
     requireAtLeast("--rate", rate, 10);
     requireAtLeast("--minutes", minutes, 1);
-    try (Supervisor stack = startStack(directory, BackendSender.writeSettings(directory))) {
+    AuditCpu.logQueries(directory);
+    try (Supervisor stack = startStack(directory, BackendSender.writeSettings(directory));
+        AuditCpu auditCpu = new AuditCpu(workerPid(stack))) {
       ClickHouseClient client = stack.installation().migrationClient().orElseThrow();
       Path folder = Files.createDirectories(directory.data("tables"));
       Files.writeString(folder.resolve("payments.yaml"), TABLE);
@@ -106,9 +108,22 @@ public final class SustainedBench extends Benchmark {
       cpu.reportPerEvent("sustained", sent.get(), report);
       report.atMost(
           "the audit's highest lag, s", (double) auditLag, 2.0 * AUDIT_INTERVAL.toSeconds());
+      try {
+        auditCpu.report(client, Duration.ofMinutes(minutes), report, this::progress);
+      } catch (RuntimeException e) {
+        progress("the audit's CPU was not measured: " + e); // keep the run's other figures
+      }
       Polling.await("each event once in the rollup", Duration.ofMinutes(10))
           .until(() -> client.one(Sql.of(ROLLUP_CENTS), Long.class) == sent.get());
     }
+  }
+
+  private static long workerPid(Supervisor stack) {
+    return stack.processes().stream()
+        .filter(process -> process.name().equals("worker"))
+        .findFirst()
+        .orElseThrow()
+        .pid();
   }
 
   private Sample printSample(Supervisor stack, ClickHouseClient client, int minute) {
