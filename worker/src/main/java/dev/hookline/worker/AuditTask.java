@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
  */
 final class AuditTask implements PeriodicTask {
 
-  /** The interval between two checks for missing rows. */
+  /** The interval between two checks whether an audit is due. */
   static final Duration POLL_INTERVAL = Duration.ofSeconds(10);
 
   private static final Logger LOG = LoggerFactory.getLogger(AuditTask.class);

@@ -35,7 +35,7 @@ final class AuditCpu implements AutoCloseable {
 
   /**
    * Selects the audits whose queries have been flushed to the log, each with the CPU time of all
-   * audits' queries until its end. Only the audit sends the setting by which they are recognized.
+   * audits' queries until its end.
    */
   private static final String AUDITS =
       """
@@ -43,7 +43,7 @@ final class AuditCpu implements AutoCloseable {
       FROM v_audits CROSS JOIN (
           SELECT event_time_microseconds AS time,
               ProfileEvents['UserTimeMicroseconds'] + ProfileEvents['SystemTimeMicroseconds'] AS micros
-          FROM system.query_log WHERE mapContains(Settings, 'use_skip_indexes_if_final_exact_mode')) AS queries
+          FROM system.query_log WHERE log_comment = 'continuous audit') AS queries
       WHERE audited_at < now() - 6 GROUP BY audited_at ORDER BY audited_at""";
 
   private record Audit(Instant end, long events, long queryMicros) {}
