@@ -15,6 +15,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -30,6 +32,10 @@ final class TableAudit {
   private static final Duration MAX_IDLE_TIME = Duration.ofMinutes(1);
 
   private static final Instant END_OF_TIME = Instant.parse("2262-01-01T00:00:00Z");
+
+  private interface Comparison {
+    TableComparison get() throws InterruptedException;
+  }
 
   private final ClickHouseClient clickHouse;
   private final UserTables tables;
@@ -48,13 +54,19 @@ final class TableAudit {
     Scope scope = scope(events, events.offsets(), events.since().isPresent());
     TableComparison rows = awaitWorker(() -> tables.compareRows(scope, name -> true), waits);
     TableComparison values = tables.compareValues(scope);
-    TableComparison aggregates = awaitWorker(() -> tables.compareAggregates(scope), waits);
+    TableComparison aggregates =
+        awaitWorker(
+            () ->
+                scope.events().isEmpty()
+                    ? tables.compareAggregates(scope)
+                    : compareTouched(events, name -> true),
+            waits);
     return events.with(
         rows.plus(values.differing() == 0 ? values : tables.compareValues(scope)).plus(aggregates),
         events.coverage());
   }
 
-  private static TableComparison awaitWorker(Supplier<TableComparison> comparison, WaitBudget waits)
+  private static TableComparison awaitWorker(Comparison comparison, WaitBudget waits)
       throws InterruptedException {
     TableComparison rows = comparison.get();
     Duration idle = Duration.ZERO;
@@ -72,8 +84,9 @@ final class TableAudit {
   }
 
   /**
-   * Checks that the users' tables have the rows of the audited events, and returns the report with
-   * the result added. It skips tables that the worker has not yet filled up to {@code stored}.
+   * Checks that the users' tables have the rows of the audited events, and that the current states
+   * and rollups reflect them. Returns the report with the result added. It skips tables that the
+   * worker has not yet filled up to {@code stored}.
    *
    * @param stored a time by which the events were stored, in epoch milliseconds on ClickHouse's
    *     clock
@@ -91,22 +104,49 @@ final class TableAudit {
       return events;
     }
 
+    List<String> skipped = awaitTables(stored, progress, sleeper);
+    Predicate<String> isFilled = name -> !skipped.contains(name);
+    TableComparison rows = inSlices(events, slice -> tables.compareRows(slice, isFilled));
+    TableComparison aggregates = compareTouched(events, isFilled);
+    boolean isBehind = !skipped.isEmpty();
+    if (aggregates.differing() > 0) {
+      // After an erasure has changed typed rows, the worker needs a moment to notice that it must
+      // rebuild. It has noticed once its watermark has passed the present, or is unknown.
+      List<String> rebuilding = awaitTables(tables.now(), progress, sleeper);
+      aggregates = compareTouched(events, isFilled.and(name -> !rebuilding.contains(name)));
+      isBehind |= !rebuilding.isEmpty();
+    }
+    return events.with(rows.plus(aggregates), isBehind ? ifBehind : events.coverage());
+  }
+
+  /** Waits for the tables that follow closely, and returns those that have not reached the time. */
+  private List<String> awaitTables(
+      long time, Supplier<List<TableProgress>> progress, Sleeper sleeper)
+      throws InterruptedException {
     sleeper.pollUntil(
         sleeper.nanoTime() + TableState.MAX_LAG.toNanos(),
         POLL_INTERVAL,
-        () -> behind(stored, progress).noneMatch(TableState::isUpToDate));
-    List<String> skipped = behind(stored, progress).map(TableState::name).toList();
-    TableComparison rows =
-        events.offsets().size() == 0
-            ? TableComparison.NONE
-            : ParallelSlices.map(
-                    events.offsets(),
-                    slice ->
-                        tables.compareRows(
-                            scope(events, slice, true), name -> !skipped.contains(name)))
-                .stream()
-                .reduce(TableComparison.NONE, TableComparison::plus);
-    return events.with(rows, skipped.isEmpty() ? events.coverage() : ifBehind);
+        () -> behind(time, progress).noneMatch(TableState::isUpToDate));
+    return behind(time, progress).map(TableState::name).toList();
+  }
+
+  /** Rollups are not compared in slices, because many slices touch the same window. */
+  private TableComparison compareTouched(AuditReport events, Predicate<String> names)
+      throws InterruptedException {
+    return events.offsets().size() == 0
+        ? TableComparison.NONE
+        : inSlices(events, slice -> tables.compareStates(slice, names))
+            .plus(tables.compareRollups(scope(events, events.offsets(), true), names));
+  }
+
+  private TableComparison inSlices(AuditReport events, Function<Scope, TableComparison> comparison)
+      throws InterruptedException {
+    return events.offsets().size() == 0
+        ? TableComparison.NONE
+        : ParallelSlices.map(
+                events.offsets(), slice -> comparison.apply(scope(events, slice, true)))
+            .stream()
+            .reduce(TableComparison.NONE, TableComparison::plus);
   }
 
   /**
@@ -131,6 +171,7 @@ final class TableAudit {
     return new Scope(
         before,
         isPartial ? Optional.of(inRange) : Optional.empty(),
+        Sql.of(offsets.beyondSql()).bindAll(offsets.parameters()),
         Stream.concat(losses.partitions().stream(), losses.acceptedPartitions().stream()).toList());
   }
 }

@@ -27,11 +27,22 @@ public record TableComparison(long rows, long missing, long wrong, List<String> 
    * @param receivedBefore later events are left out, because they may not have their rows yet
    * @param events an SQL condition on {@code normalized_events}. If it is empty, all events are
    *     compared, and rows without an event are found too
+   * @param laterEvents an SQL condition for the events that a later audit compares. Their windows
+   *     are left to that audit
    * @param partitionsWithLoss where events have vanished, so that a row may be the last copy of its
    *     event
    */
   public record Scope(
-      Instant receivedBefore, Optional<Sql> events, List<String> partitionsWithLoss) {}
+      Instant receivedBefore,
+      Optional<Sql> events,
+      Sql laterEvents,
+      List<String> partitionsWithLoss) {
+
+    /** Creates a scope that leaves nothing to a later audit. */
+    public Scope(Instant receivedBefore, Optional<Sql> events, List<String> partitionsWithLoss) {
+      this(receivedBefore, events, Sql.of("false"), partitionsWithLoss);
+    }
+  }
 
   /** Returns the number of rows that differ in any way. */
   public long differing() {

@@ -150,17 +150,34 @@ public final class UserTables {
     return audit(scope, name -> true, TypedTableAuditor::compareValues);
   }
 
-  /**
-   * Compares the current states and the rollups with their typed tables, which it reads in full.
-   */
+  /** Compares the current states and the rollups with their typed tables. */
   public TableComparison compareAggregates(Scope scope) {
+    return compareStates(scope, name -> true).plus(compareRollups(scope, name -> true));
+  }
+
+  /**
+   * Compares the objects that the scope's events touched. ClickHouse holds the keys of these events
+   * in memory, so pass a large range in slices.
+   */
+  public TableComparison compareStates(Scope scope, Predicate<String> names) {
+    return compareStored(scope, names, aggregate -> aggregate.rollup() == null);
+  }
+
+  /** Compares the windows that the scope's events touched, and reads each of them in full. */
+  public TableComparison compareRollups(Scope scope, Predicate<String> names) {
+    return compareStored(scope, names, aggregate -> aggregate.rollup() != null);
+  }
+
+  private TableComparison compareStored(
+      Scope scope, Predicate<String> names, Predicate<Aggregate> kind) {
     return AggregateCatalog.snapshots(client).stream()
         .map(AggregateCatalog.Snapshot::aggregate)
+        .filter(aggregate -> kind.test(aggregate) && names.test(aggregate.view(client.database())))
         .map(
             aggregate ->
                 compare(
                     aggregate.view(client.database()),
-                    () -> new AggregateStore(client, aggregate).compare(scope.receivedBefore())))
+                    () -> new AggregateStore(client, aggregate).compare(scope)))
         .reduce(TableComparison.NONE, TableComparison::plus);
   }
 

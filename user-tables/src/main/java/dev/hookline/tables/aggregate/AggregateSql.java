@@ -2,7 +2,7 @@ package dev.hookline.tables.aggregate;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
-import java.util.List;
+import dev.hookline.tables.TableComparison.Scope;
 
 /** The SQL in which a current state and a rollup differ. */
 interface AggregateSql {
@@ -29,9 +29,8 @@ interface AggregateSql {
   String view();
 
   /**
-   * Returns queries that each list some objects or windows twice, as stored and as computed from
-   * the typed table. Their columns are {@code id}, {@code fingerprint}, {@code sign} (1 if
-   * computed, and -1 if stored) and {@code last_received}.
+   * Counts the objects or windows of a scope that differ from the typed table. It must not select
+   * its rows as {@link #rows} does, because a row that both miss would go unnoticed.
    */
-  List<Sql> comparisons(ClickHouseClient client);
+  long countDifferences(ClickHouseClient client, Scope scope);
 }

@@ -6,8 +6,8 @@ import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.ClickHouseException;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.tables.TableComparison;
+import dev.hookline.tables.TableComparison.Scope;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
@@ -45,14 +45,9 @@ public final class AggregateStore {
           "insert_deduplicate",
           "0");
 
-  /**
-   * An object or a window with a later event is left out, because the worker may not have added it.
-   */
-  private static final String DIFFERENCES =
-      """
-      SELECT count() FROM (
-          SELECT id FROM (${rows}) GROUP BY id
-          HAVING sum(toInt64(fingerprint) * sign) != 0 AND max(last_received) < {before:DateTime64(3, 'UTC')})""";
+  /** Otherwise a skip index could make FINAL show a late duplicate, which does not count. */
+  private static final Map<String, String> EXACT_FINAL =
+      Map.of("use_skip_indexes_if_final_exact_mode", "1");
 
   private static final String OVERFLOW =
       "SELECT concat(window_start, ' of ', org) FROM %s WHERE events > 0 AND empty(groups) LIMIT 1";
@@ -93,17 +88,9 @@ public final class AggregateStore {
         Sql.of("TRUNCATE TABLE IF EXISTS " + table + " SETTINGS max_table_size_to_drop = 0"));
   }
 
-  /**
-   * Compares the objects or windows whose events were all received before a time with the typed
-   * table.
-   */
-  public TableComparison compare(Instant receivedBefore) {
-    long differing = 0;
-    for (Sql rows : sql.comparisons(client)) {
-      differing +=
-          client.one(
-              Sql.of(DIFFERENCES).with("rows", rows).bind("before", receivedBefore), Long.class);
-    }
+  /** Compares the objects or windows that the scope's events touched with the typed table. */
+  public TableComparison compare(Scope scope) {
+    long differing = sql.countDifferences(client.withSettings(EXACT_FINAL), scope);
     String example =
         "%s differs from its typed table in %s; if 'hookline status' names no cause, run 'hookline rebuild'"
             .formatted(

@@ -3,11 +3,14 @@ package dev.hookline.tables.aggregate;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Literals;
 import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.tables.TableComparison.Scope;
 import dev.hookline.tables.typed.TypedViews;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -58,18 +61,58 @@ final class RollupSql implements AggregateSql {
       LEFT ARRAY JOIN _groups AS _group, arrayEnumerate(_groups) AS _position
       WHERE NOT throwIf(_position = 0, 'A window of this rollup has more than ${max_groups} groups; see hookline status')""";
 
+  private static final Map<String, Duration> WINDOW_LENGTHS =
+      Map.of("1min", Duration.ofMinutes(1), "1h", Duration.ofHours(1), "1d", Duration.ofDays(1));
+
+  /**
+   * Lists the windows that differ. One with a later event is left out, because the worker may not
+   * have added it.
+   */
   private static final String COMPARISON =
       """
-      SELECT sipHash64(org, window_start) AS id, cityHash64(events, checksum - ${hash_of_groups}) AS fingerprint, sign, last_received
-      FROM (
-          SELECT *, 1 AS sign FROM (${rows})
-          UNION ALL
-          SELECT *, -1 FROM ${rollup} FINAL WHERE ${in_chunk} AND (SELECT count() FROM ${rollup} WHERE ${is_marker}) > 0)""";
+      SELECT groupArray(org) AS orgs, groupArray(start) AS starts FROM (
+          SELECT org, start FROM (
+              SELECT org, _start AS start, cityHash64(count(), sum(cityHash64(tuple(${inputs})))) AS fingerprint,
+                  1 AS sign, max(_received_at) AS last_received
+              FROM (SELECT *, toUInt32(${window}) AS _start FROM (%s) WHERE ${near_windows} AND (org, _start) IN ${windows})
+              WHERE identity(%s) GROUP BY org, _start
+              UNION ALL
+              SELECT org, toUInt32(window_start), cityHash64(events, toUInt64(checksum - ${hash_of_groups})), -1, last_received
+              FROM ${rollup} FINAL
+              WHERE (org, toUInt32(window_start)) IN ${windows} AND (SELECT count() FROM ${rollup} WHERE ${is_marker}) > 0)
+          GROUP BY org, start
+          HAVING sum(toInt64(fingerprint) * sign) != 0 AND max(last_received) < {before:DateTime64(3, 'UTC')})""";
 
   private static final String ALL_WINDOWS =
       """
-      SELECT org, toUInt32(${window}) AS start FROM ${table}
-      UNION ALL SELECT org, toUInt32(window_start) FROM ${rollup} WHERE NOT ${is_marker}""";
+      SELECT DISTINCT org, toUInt32(${window}) AS start FROM ${table}
+      UNION DISTINCT SELECT org, toUInt32(window_start) FROM ${rollup} WHERE NOT ${is_marker}""";
+
+  /**
+   * A window that is still receiving events is left to the audit of its last event, so that it is
+   * not read again and again. The bound on {@code received_at} is only there for the skip index.
+   */
+  private static final String QUIET_WINDOWS =
+      """
+      SELECT org, toUInt32(${window}) AS start FROM ${events} AND ${in_scope} GROUP BY ALL
+      EXCEPT SELECT org, toUInt32(${window}) FROM ${events} AND ${is_later}
+          AND received_at >= (SELECT min(received_at) FROM ${events} AND ${in_scope}) GROUP BY ALL""";
+
+  private static final String COUNT_BUSY =
+      """
+      SELECT uniqExact(org, toUInt32(${window}) AS start) FROM ${events} AND ${is_later}
+          AND (org, start) IN ${windows} AND ${near_windows}""";
+
+  private static final String BATCHES =
+      """
+      SELECT groupArray(org) AS orgs, groupArray(start) AS starts FROM (
+          SELECT org, start, toYYYYMM(toDateTime(start, 'UTC')) AS month,
+              row_number() OVER (PARTITION BY month ORDER BY org, start) AS position
+          FROM (${listed}))
+      GROUP BY month, intDiv(position, 1000)""";
+
+  /** Some windows, each with its organisation and its start in epoch seconds at one index. */
+  private record Windows(List<String> orgs, List<Long> starts) {}
 
   private final String database;
   private final Aggregate aggregate;
@@ -84,18 +127,9 @@ final class RollupSql implements AggregateSql {
   /** Returns the statement that creates the view from which {@link #rows} selects. */
   String createQuery() {
     List<String> groupBy = rollup.groupBy().stream().map("`%s`"::formatted).toList();
-    String values =
-        Stream.concat(groupBy.stream(), rollup.measures().stream().map(Rollup.Measure::expression))
-            .collect(Collectors.joining(", "));
-    // ClickHouse analyses the view in each refresh, which takes longer with each column.
-    Map<String, String> columns = TypedViews.columns(aggregate.input());
-    columns.keySet().retainAll(List.of(("event_time " + values + rollup.where()).split("\\W+")));
-    String inputs = "`" + String.join("`, `", columns.keySet()) + "`";
-    columns.put("_received_at", "_stored.received_at");
     Sql template =
         Sql.of(CREATE_QUERY)
             .with("guard", TypedViews.GUARD)
-            .with("inputs", inputs)
             .with(
                 "keys",
                 Stream.concat(Stream.of("org", "_start"), groupBy.stream())
@@ -107,9 +141,27 @@ final class RollupSql implements AggregateSql {
                     .formatted(IN_CHUNK.formatted(plainWindow())))
             .with("in_chunk", IN_CHUNK.formatted("_start"));
     // The user's texts come last and in one pass, because they may look like a placeholder.
-    return complete(template)
-        .text()
-        .formatted(values, TypedViews.events(database, aggregate.input(), columns), rollup.where());
+    return complete(template).text().formatted(values(), inputRows(), rollup.where());
+  }
+
+  private String values() {
+    return Stream.concat(
+            rollup.groupBy().stream().map("`%s`"::formatted),
+            rollup.measures().stream().map(Rollup.Measure::expression))
+        .collect(Collectors.joining(", "));
+  }
+
+  /** ClickHouse analyses the view in each refresh, which takes longer with each column. */
+  private Map<String, String> inputColumns() {
+    Map<String, String> columns = TypedViews.columns(aggregate.input());
+    columns.keySet().retainAll(List.of(("event_time " + values() + rollup.where()).split("\\W+")));
+    return columns;
+  }
+
+  private String inputRows() {
+    Map<String, String> columns = inputColumns();
+    columns.put("_received_at", "_stored.received_at");
+    return TypedViews.events(database, aggregate.input(), columns);
   }
 
   @Override
@@ -149,12 +201,63 @@ final class RollupSql implements AggregateSql {
   }
 
   @Override
-  public List<Sql> comparisons(ClickHouseClient client) {
-    Sql comparison =
-        complete(Sql.of(COMPARISON).with("in_chunk", IN_CHUNK.formatted("window_start")));
-    return Chunk.plan(client, complete(Sql.of(ALL_WINDOWS))).stream()
-        .map(chunk -> chunk.bind(comparison.with("rows", rows(chunk, ALL_ROWS))))
-        .toList();
+  public long countDifferences(ClickHouseClient client, Scope scope) {
+    Sql batches =
+        Sql.of(BATCHES).with("listed", scope.events().isEmpty() ? ALL_WINDOWS : QUIET_WINDOWS);
+    long differing = 0;
+    for (Windows batch : client.list(forScope(batches, scope), Windows.class)) {
+      Sql template = forScope(forWindows(COMPARISON, batch), scope);
+      Sql comparison =
+          new Sql(template.text().formatted(inputRows(), rollup.where()), template.parameters());
+      Windows found = client.one(comparison, Windows.class);
+      if (!found.starts().isEmpty()) {
+        // A window may have got an event since it was listed.
+        long busy = client.one(forScope(forWindows(COUNT_BUSY, found), scope), Long.class);
+        differing += found.starts().size() - busy;
+      }
+    }
+    return differing;
+  }
+
+  private Sql forScope(Sql statement, Scope scope) {
+    return complete(statement)
+        .with("events", "normalized_events WHERE ${sources} AND ${types}")
+        .with("in_scope", scope.events().orElse(Sql.of("true")))
+        .with("is_later", scope.laterEvents())
+        .with("sources", aggregate.input().sourceCondition())
+        .with("types", aggregate.input().typeCondition())
+        .bind("before", scope.receivedBefore());
+  }
+
+  private Sql forWindows(String statement, Windows windows) {
+    return Sql.of(statement)
+        .with("near_windows", "org IN {orgs:Array(String)} AND " + near(windows.starts()))
+        .with(
+            "windows", "(SELECT arrayJoin(arrayZip({orgs:Array(String)}, {starts:Array(UInt32)})))")
+        .bind("orgs", windows.orgs())
+        .bind("starts", windows.starts());
+  }
+
+  /**
+   * Returns a condition by which the indexes skip the rows that are far from some windows. Its
+   * bounds lie well outside of the windows, so it cannot share a mistake at an edge with a refresh.
+   */
+  private String near(List<Long> starts) {
+    long length = WINDOW_LENGTHS.getOrDefault(rollup.window(), Duration.ZERO).toSeconds();
+    StringJoiner ranges = new StringJoiner(" OR ", "(", ")");
+    TreeSet<Long> remaining = new TreeSet<>(starts);
+    while (!remaining.isEmpty()) {
+      long first = remaining.first();
+      long end = first;
+      while (!remaining.isEmpty() && remaining.first() <= end) {
+        end = remaining.pollFirst() + 2 * length;
+      }
+      // The window 0 also has all earlier times.
+      String from =
+          first == 0 ? "" : "event_time >= toDateTime64(%d, 3) AND ".formatted(first - 60);
+      ranges.add(from + "event_time <= toDateTime64(%d, 3)".formatted(end));
+    }
+    return ranges.toString();
   }
 
   private String plainWindow() {
@@ -181,6 +284,7 @@ final class RollupSql implements AggregateSql {
         .with("query", "${rollup}" + AggregateCatalog.QUERY_SUFFIX)
         .with("rollup", database + "." + aggregate.storedName())
         .with("table", aggregate.input().storedName())
+        .with("inputs", "`" + String.join("`, `", inputColumns().keySet()) + "`")
         .with("window", window())
         .with("hash_of_groups", hashOfGroups())
         .with("is_marker", Aggregate.IS_MARKER)

@@ -177,6 +177,23 @@ final class RowRank {
     return ranked("WHERE " + objects, objects);
   }
 
+  /**
+   * Returns the ranked rows whose row keys a query lists, and all rows of the objects that one of
+   * them deletes without a version.
+   *
+   * @param deletions a condition for the deletions without a version that count
+   */
+  Sql rowsWithKey(String rowKeys, String deletions) {
+    String ofDeleted =
+        " UNION ALL SELECT ${row_key} FROM ${table} WHERE "
+            + OBJECTS_OF.formatted(
+                "(${row_key}) IN (" + rowKeys + ") AND ${deletes_without_version}");
+    return ranked(
+        "PREWHERE (${row_key}) IN (%s) WHERE true"
+            .formatted(rowKeys + (hasDeletionsWithoutVersion ? ofDeleted : "")),
+        deletions);
+  }
+
   private Sql ranked(String selection, String objects) {
     // If the version is a time, it says when the state began, however late its event came.
     String began =

@@ -2,6 +2,7 @@ package dev.hookline.tables.aggregate;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.tables.TableComparison.Scope;
 import dev.hookline.tables.typed.TypedColumn;
 import dev.hookline.tables.typed.TypedTable;
 import dev.hookline.tables.typed.TypedViews;
@@ -11,7 +12,6 @@ import java.util.StringJoiner;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.LongStream;
 
 /**
  * The SQL of a current state. Its table has a row for each object, and merges keep what has the
@@ -28,23 +28,48 @@ final class StateSql implements AggregateSql {
   private static final String VIEW =
       """
       SELECT ${columns} FROM ${state} AS _state FINAL
-      WHERE bitAnd(${newest}, 1) = 0 AND NOT ${is_marker} AND (SELECT count() FROM ${state} WHERE ${is_marker}) > 0
+      WHERE bitAnd(${newest}, 1) = 0 AND ${is_shown}
       SETTINGS max_block_size = 8192""";
 
+  private static final String IS_SHOWN =
+      "NOT ${is_marker} AND (SELECT count() FROM ${state} WHERE ${is_marker}) > 0";
+
   /**
-   * Sorts the rows instead of merging them, so that the audit does not repeat the table's method.
+   * Lists each object twice, as computed and as stored. It sorts the rows instead of merging them,
+   * so that the audit does not repeat the table's method. An object with a later event is left out,
+   * because the worker may not have added it.
    */
   private static final String COMPARISON =
       """
-      SELECT _id AS id, cityHash64(${newest_hashes}) AS fingerprint,
-          if(argMax(_clears, _number), 0, 1) AS sign, max(received_at) AS last_received
-      FROM (
-          SELECT *, row_number() OVER (PARTITION BY _id ORDER BY _rank) AS _number FROM (
-              SELECT ${id} AS _id, tuple(${rank}) AS _rank, _clears, received_at, ${hashes} AS _hashes, ${flags} AS _flags
-              FROM (${rows}) AS _stored))
-      GROUP BY _id
-      UNION ALL
-      SELECT ${id}, cityHash64(${stored_hashes}), -1, toDateTime64(0, 3, 'UTC') FROM (${stored}) WHERE ${slice}""";
+      SELECT count() FROM (
+          SELECT anyIf(_object, NOT _is_stored) AS computed, anyIf(_object, _is_stored) AS stored, max(_received) AS last_received
+          FROM (
+              SELECT _id, false AS _is_stored, max(received_at) AS _received,
+                  (NOT argMax(_clears, _number), argMax(_event_hash, _number), ${newest_hashes}, ${highest_ranks}) AS _object
+              FROM (
+                  SELECT *, row_number() OVER (PARTITION BY _id ORDER BY _rank) AS _number FROM (
+                      SELECT ${id} AS _id, tuple(${rank}) AS _rank, _clears, received_at, cityHash64(${event}) AS _event_hash,
+                          ${hashes} AS _hashes, ${flags} AS _flags, ${ranks} AS _ranks
+                      FROM (${rows}) AS _stored))
+              GROUP BY _id
+              UNION ALL
+              SELECT ${id}, true, toDateTime64(0, 3, 'UTC'),
+                  (bitAnd(${newest}, 1) = 0, cityHash64(${stored_event}), ${stored_hashes}, ${stored_ranks})
+              FROM ${state} FINAL PREWHERE ${objects} WHERE ${is_shown})
+          GROUP BY _id)
+      WHERE last_received < {before:DateTime64(3, 'UTC')} AND (computed.1 OR stored.1) AND (${differs})""";
+
+  /**
+   * Whether an object's event, or a cell that is set with it, differs. A higher stored rank
+   * explains that, but only if the state does not claim to come from the same event.
+   */
+  private static final String EVENT_DIFFERS =
+      """
+      (stored.1, stored.3[1]) != (computed.1, computed.3[1])
+          AND (stored.4[1] <= computed.4[1] OR (stored.1, stored.2) = (computed.1, computed.2))""";
+
+  private static final String CELL_DIFFERS =
+      " OR stored.3[%d] != computed.3[%<d] AND stored.4[%<d] <= computed.4[%<d]";
 
   /** One comparison sorts about this many rows. */
   private static final int SLICE_ROWS = 2_000_000;
@@ -138,40 +163,104 @@ final class StateSql implements AggregateSql {
           "%s AS `%s`"
               .formatted(isKey(column) ? keyValue(column) : valueOf(cell(column)), column.name()));
     }
-    return liveObjects(columns.toString());
+    return complete(Sql.of(VIEW).with("columns", columns.toString())).text();
   }
 
   @Override
-  public List<Sql> comparisons(ClickHouseClient client) {
+  public long countDifferences(ClickHouseClient client, Scope scope) {
+    if (scope.events().isPresent()) {
+      return client.one(comparisonOfEvents(scope), Long.class);
+    }
     long slices =
         client.one(Sql.of("SELECT count() FROM " + table.storedName()), Long.class) / SLICE_ROWS
             + 1;
-    // Adding 0 turns the float -0 into 0, which is the same key.
-    String id =
-        rank.key().stream()
-            .map(column -> column.startsWith("float64_") ? column + " + 0" : column)
-            .collect(Collectors.joining(", ", "sipHash64(toString(tuple(", ")))"));
-    // The cells that one row sets together share a hash.
+    long differing = 0;
+    for (long slice = 0; slice < slices; slice++) {
+      String objects = id() + " % " + slices + " = " + slice;
+      // With all rows of an object, no rank can explain a difference.
+      Sql comparison = comparison(scope, cell -> "0", cell -> "0");
+      differing +=
+          client.one(
+              comparison.with("objects", objects).with("rows", rank.rowsOf(objects)), Long.class);
+    }
+    return differing;
+  }
+
+  /**
+   * Reads only the rows of the scope's events, and not the history of their objects. So a stored
+   * value must either equal that of the best of these rows, or have a higher rank.
+   */
+  private Sql comparisonOfEvents(Scope scope) {
+    String rowKeys = "SELECT " + table.eventKey() + " FROM ${events}";
+    // IN tells the float -0 from 0.
+    String key =
+        rank.key().stream().filter(column -> !isFloat(column)).collect(Collectors.joining(", "));
+    String objects =
+        "(%s) IN (SELECT %<s FROM %s WHERE (%s) IN (%s))"
+            .formatted(key, table.storedName(), table.rowKey(), rowKeys);
+    // The worker may not have added a later deletion yet, which would raise the ranks.
+    String deletions = objects + " AND received_at <= (SELECT max(received_at) FROM ${events})";
+    return comparison(scope, this::computedRank, this::storedRank)
+        .with("objects", objects)
+        .with("rows", rank.rowsWithKey(rowKeys, deletions))
+        .with("events", "normalized_events WHERE " + table.sourceCondition() + " AND ${in_scope}")
+        .with("in_scope", scope.events().orElseThrow());
+  }
+
+  private Sql comparison(
+      Scope scope, Function<Cell, String> computedRank, Function<Cell, String> storedRank) {
+    // The cells that one row sets together share a hash and a rank.
     List<List<Cell>> groups =
         table.state().partial() ? cells.stream().map(List::of).toList() : List.of(cells);
-    Sql comparison =
-        Sql.of(COMPARISON)
-            .with("id", id)
-            .with("rank", String.join(", ", rank.parts()))
-            .with("hashes", hashes(groups, Cell::value))
-            .with("flags", groups.stream().map(group -> group.get(0).isSet()).toList().toString())
-            .with(
-                "newest_hashes",
-                IntStream.rangeClosed(1, groups.size())
-                    .mapToObj("argMax(_hashes[%d], _number * _flags[%<d])"::formatted)
-                    .toList()
-                    .toString())
-            .with("stored_hashes", hashes(groups, this::valueOf))
-            .with("stored", liveObjects("*"));
-    return LongStream.range(0, slices)
-        .mapToObj(slice -> id + " % " + slices + " = " + slice)
-        .map(slice -> comparison.with("slice", slice).with("rows", rank.rowsOf(slice)))
-        .toList();
+    List<Cell> firstCells = groups.stream().map(group -> group.get(0)).toList();
+    List<Integer> positions = IntStream.rangeClosed(1, groups.size()).boxed().toList();
+    return complete(Sql.of(COMPARISON))
+        .with("id", id())
+        .with("rank", String.join(", ", rank.parts()))
+        .with("event", cells.get(0).value())
+        .with("hashes", array(groups, group -> hash(group, Cell::value)))
+        .with("flags", array(firstCells, Cell::isSet))
+        .with("ranks", array(firstCells, computedRank))
+        .with(
+            "newest_hashes",
+            array(positions, "argMax(_hashes[%d], _number * _flags[%<d])"::formatted))
+        .with("highest_ranks", array(positions, "max(_ranks[%d])"::formatted))
+        .with("stored_event", valueOf(cells.get(0)))
+        .with("stored_hashes", array(groups, group -> hash(group, this::valueOf)))
+        .with("stored_ranks", array(firstCells, storedRank))
+        .with(
+            "differs",
+            positions.stream()
+                .skip(1)
+                .map(CELL_DIFFERS::formatted)
+                .collect(Collectors.joining("", EVENT_DIFFERS, "")))
+        .bind("before", scope.receivedBefore());
+  }
+
+  /** Adding 0 turns the float -0 into 0, which is the same key. */
+  private String id() {
+    return rank.key().stream()
+        .map(column -> isFloat(column) ? column + " + 0" : column)
+        .collect(Collectors.joining(", ", "sipHash64(toString(tuple(", ")))"));
+  }
+
+  private static boolean isFloat(String storedColumn) {
+    return storedColumn.startsWith("float64_");
+  }
+
+  private String computedRank(Cell cell) {
+    List<String> elements = elements(cell);
+    return isByColumn
+        ? "(" + String.join(", ", elements.subList(0, elements.size() - 1)) + ")"
+        : rank.number();
+  }
+
+  private String storedRank(Cell cell) {
+    return isByColumn
+        ? IntStream.range(1, elements(cell).size())
+            .mapToObj(position -> cell.name() + "." + position)
+            .collect(Collectors.joining(", ", "(", ")"))
+        : "_rank";
   }
 
   /** Hides the sorting key if it would lose rows: see docs/read/views.md#filters-on-a-time. */
@@ -184,13 +273,12 @@ final class StateSql implements AggregateSql {
     return isByColumn ? rank.partsUpToTime() : List.of("_clears");
   }
 
-  private String liveObjects(String columns) {
-    return Sql.of(VIEW)
-        .with("columns", columns)
+  private Sql complete(Sql statement) {
+    return statement
+        .with("is_shown", IS_SHOWN)
         .with("state", state)
         .with("is_marker", Aggregate.IS_MARKER)
-        .with("newest", last(NEWEST, newest()))
-        .text();
+        .with("newest", last(NEWEST, newest()));
   }
 
   /** A row from a backup that is older than {@code partial} has only its values to go by. */
@@ -227,14 +315,13 @@ final class StateSql implements AggregateSql {
   }
 
   /** Hashes text, because the hash of a NULL is NULL. */
-  private static String hashes(List<List<Cell>> groups, Function<Cell, String> value) {
-    return groups.stream()
-        .map(
-            group ->
-                group.stream()
-                    .map(value)
-                    .collect(Collectors.joining(", ", "cityHash64(toString(tuple(", ")))")))
-        .toList()
-        .toString();
+  private static String hash(List<Cell> group, Function<Cell, String> value) {
+    return group.stream()
+        .map(value)
+        .collect(Collectors.joining(", ", "cityHash64(toString(tuple(", ")))"));
+  }
+
+  private static <T> String array(List<T> items, Function<T, String> element) {
+    return items.stream().map(element).toList().toString();
   }
 }

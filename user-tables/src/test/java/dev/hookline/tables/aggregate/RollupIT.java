@@ -79,6 +79,7 @@ class RollupIT {
     }
     assertThat(read("concat(toUInt32(window_start), '=', cents)"))
         .isEqualTo(expected.entrySet().stream().map(Object::toString).toList());
+    assertThat(shop.auditAggregates("true", "false")).isEmpty();
   }
 
   @Test
@@ -187,6 +188,35 @@ class RollupIT {
     assertThat(read("cents")).containsExactly("7");
     shop.run("INSERT INTO %s SELECT * REPLACE ([tuple(8)] AS groups) FROM %<s".formatted(table));
     assertThat(shop.auditAggregates()).hasSize(1);
+  }
+
+  @Test
+  void theAuditOfAWindowsLastEventFindsItMissingStaleOrWrong() throws IOException {
+    follow(FILE);
+    shop.store("1", "{\"cents\": 3}");
+    shop.fill();
+    assertThat(shop.auditAggregates("event_id = '1'", "false")).as("missing").hasSize(1);
+    shop.catchUp(updater);
+
+    shop.store("2", "{\"cents\": 4}");
+    shop.fill();
+    assertThat(shop.auditAggregates("event_id = '1'", "event_id = '2'")).as("busy").isEmpty();
+    assertThat(shop.auditAggregates("event_id = '2'", "false")).as("stale").hasSize(1);
+    shop.catchUp(updater);
+    assertThat(shop.auditAggregates("event_id = '2'", "false")).isEmpty();
+
+    shop.store("custom-shop", "paid", "3", 0, -60, "{}");
+    shop.fill();
+    assertThat(shop.auditAggregates("event_id = '2'", "event_id = '3'"))
+        .as("busy with an event that was received earlier")
+        .isEmpty();
+    shop.catchUp(updater);
+
+    shop.run(
+        "INSERT INTO %s SELECT * REPLACE ([tuple(8)] AS groups) FROM %<s"
+            .formatted(AggregateCatalog.list(shop.writer()).get(0).storedName()));
+    assertThat(shop.auditAggregates("event_id = '3'", "false")).as("wrong").hasSize(1);
+    assertThat(shop.auditAggregates("false", "false")).as("not touched").isEmpty();
   }
 
   @Test

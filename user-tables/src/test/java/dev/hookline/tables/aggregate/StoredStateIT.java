@@ -23,6 +23,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class StoredStateIT {
   @RegisterExtension
@@ -246,6 +247,58 @@ class StoredStateIT {
     assertState("pro []");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"", "partial: true", "version: rev"})
+  void theAuditOfNewEventsFindsAMissingStaleOrWrongState(String rule) throws IOException {
+    follow(FILE + rule);
+    store("1", "set", 1, "'plan': 'free', 'rev': 'a'");
+    shop.fill();
+    assertThat(audit("1")).as("missing").singleElement().asString().contains("1 object");
+    assertState("free []");
+
+    store("2", "set", 2, "'plan': 'pro', 'rev': 'b'");
+    shop.fill();
+    assertThat(audit("1")).as("a later event that the worker has not added").isEmpty();
+    assertThat(audit("2")).as("stale").hasSize(1);
+    assertState("pro []");
+
+    store("3", "deleted", 3, "'x': 0");
+    shop.fill();
+    assertThat(audit("3")).as("not deleted").hasSize(1);
+    assertState();
+
+    store("4", "set", 4, "'plan': 'max', 'rev': 'c'");
+    assertState("max []");
+    shop.run(
+        "ALTER TABLE typed_orders UPDATE string_plan = 'other' WHERE event_id = '4' SETTINGS mutations_sync = 2");
+    assertThat(audit("4")).as("wrong").hasSize(1);
+  }
+
+  @Test
+  void aHigherRankDoesNotExcuseAWrongValueOfTheSameEvent() throws IOException {
+    store("1", "set", 1, "'plan': 'free'");
+    follow(FILE);
+    shop.run(
+        "INSERT INTO %s SELECT * REPLACE (_rank + 1 AS _rank, 'x' AS _string_plan) FROM %<s WHERE org = 'acme'"
+            .formatted(AggregateCatalog.list(shop.writer()).get(0).storedName()));
+    assertThat(audit("1")).hasSize(1);
+  }
+
+  @Test
+  void aDeletionThatIsNotAddedYetIsLeftToItsOwnAudit() throws IOException {
+    store("1", "set", 1, "'plan': 'free', 'rev': 'a'");
+    follow(FILE + "version: rev");
+    shop.store("custom-shop", "deleted", "2", 2, 2, "{\"id\": \"u\"}");
+    shop.fill();
+    assertThat(audit("1")).isEmpty();
+    assertThat(audit("2")).hasSize(1);
+    assertState();
+  }
+
+  private List<String> audit(String eventId) {
+    return shop.auditAggregates("event_id = '" + eventId + "'", "false");
+  }
+
   private AggregateBuild buildUpToItsSwap() {
     AggregateBuild build = store().newBuild();
     build.advance(Duration.ZERO);
@@ -271,5 +324,8 @@ class StoredStateIT {
     shop.catchUp(updater);
     assertThat(shop.current("plan, tags")).containsExactly(rows);
     assertThat(shop.auditAggregates()).isEmpty();
+    for (String id : shop.run("SELECT DISTINCT event_id FROM normalized_events")) {
+      assertThat(audit(id)).as("the audit of event %s alone", id).isEmpty();
+    }
   }
 }

@@ -135,6 +135,20 @@ public record OrdersTable(ClickHouseClient writer, Path folder) {
         .examples();
   }
 
+  /**
+   * Returns the findings of a continuous audit.
+   *
+   * @param events an SQL condition for the audited events
+   * @param later one for the events that a later audit compares
+   */
+  public List<String> auditAggregates(String events, String later) {
+    return new UserTables(writer)
+        .compareAggregates(
+            new TableComparison.Scope(
+                Instant.now(), Optional.of(Sql.of(events)), Sql.of(later), List.of()))
+        .examples();
+  }
+
   /** Lets a filler do all the work that it has queued or finds now. */
   public void fill(TypedTableFiller filler) {
     filler.fill(EventPosition.read(writer), Duration.ofMinutes(5));
