@@ -48,6 +48,8 @@ class AggregateAuditIT extends AuditedLog {
         .anyMatch(line -> line.contains("pulls_current") && line.contains("1 object"))
         .anyMatch(line -> line.contains("authors") && line.contains("1 window"));
 
+    assertThat(audit(Optional.of(afterB), TIMEOUT).tables().missing()).isEqualTo(2);
+
     report(updater, Watermark.UNKNOWN);
     AuditReport rebuilding = auditFromTheStart();
     assertThat(rebuilding.passed()).isTrue();

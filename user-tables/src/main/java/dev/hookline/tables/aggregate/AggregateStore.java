@@ -45,9 +45,18 @@ public final class AggregateStore {
           "insert_deduplicate",
           "0");
 
-  /** Otherwise a skip index could make FINAL show a late duplicate, which does not count. */
-  private static final Map<String, String> EXACT_FINAL =
-      Map.of("use_skip_indexes_if_final_exact_mode", "1");
+  /**
+   * Without the exact mode, a skip index could make FINAL show a late duplicate, which does not
+   * count. The join of a wide state spills to disk.
+   */
+  private static final Map<String, String> COMPARISON_SETTINGS =
+      Map.of(
+          "use_skip_indexes_if_final_exact_mode",
+          "1",
+          "join_algorithm",
+          "grace_hash",
+          "max_bytes_in_join",
+          "500000000");
 
   private static final String OVERFLOW =
       "SELECT concat(window_start, ' of ', org) FROM %s WHERE events > 0 AND empty(groups) LIMIT 1";
@@ -90,7 +99,7 @@ public final class AggregateStore {
 
   /** Compares the objects or windows that the scope's events touched with the typed table. */
   public TableComparison compare(Scope scope) {
-    long differing = sql.countDifferences(client.withSettings(EXACT_FINAL), scope);
+    long differing = sql.countDifferences(client.withSettings(COMPARISON_SETTINGS), scope);
     String example =
         "%s differs from its typed table in %s; if 'hookline status' names no cause, run 'hookline rebuild'"
             .formatted(

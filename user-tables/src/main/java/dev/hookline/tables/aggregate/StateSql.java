@@ -35,28 +35,25 @@ final class StateSql implements AggregateSql {
       "NOT ${is_marker} AND (SELECT count() FROM ${state} WHERE ${is_marker}) > 0";
 
   /**
-   * Lists each object twice, as computed and as stored. It sorts the rows instead of merging them,
-   * so that the audit does not repeat the table's method. An object with a later event is left out,
+   * Describes each object as computed and as stored, by a tuple: whether it exists, the hash of its
+   * event, and the hashes and the ranks of its cells. It sorts the rows instead of merging them, so
+   * that the audit does not repeat the table's method. An object with a later event is left out,
    * because the worker may not have added it.
    */
   private static final String COMPARISON =
       """
       SELECT count() FROM (
-          SELECT anyIf(_object, NOT _is_stored) AS computed, anyIf(_object, _is_stored) AS stored, max(_received) AS last_received
+          SELECT _id, max(received_at) AS last_received,
+              (NOT argMax(_clears, _number), argMax(_event_hash, _number), ${newest_hashes}, ${highest_ranks}) AS computed
           FROM (
-              SELECT _id, false AS _is_stored, max(received_at) AS _received,
-                  (NOT argMax(_clears, _number), argMax(_event_hash, _number), ${newest_hashes}, ${highest_ranks}) AS _object
-              FROM (
-                  SELECT *, row_number() OVER (PARTITION BY _id ORDER BY _rank) AS _number FROM (
-                      SELECT ${id} AS _id, tuple(${rank}) AS _rank, _clears, received_at, cityHash64(${event}) AS _event_hash,
-                          ${hashes} AS _hashes, ${flags} AS _flags, ${ranks} AS _ranks
-                      FROM (${rows}) AS _stored))
-              GROUP BY _id
-              UNION ALL
-              SELECT ${id}, true, toDateTime64(0, 3, 'UTC'),
-                  (bitAnd(${newest}, 1) = 0, cityHash64(${stored_event}), ${stored_hashes}, ${stored_ranks})
-              FROM ${state} FINAL PREWHERE ${objects} WHERE ${is_shown})
-          GROUP BY _id)
+              SELECT *, row_number() OVER (PARTITION BY _id ORDER BY _rank) AS _number FROM (
+                  SELECT ${id} AS _id, tuple(${rank}) AS _rank, _clears, received_at, cityHash64(${event}) AS _event_hash,
+                      ${hashes} AS _hashes, ${flags} AS _flags, ${ranks} AS _ranks
+                  FROM (${rows}) AS _stored))
+          GROUP BY _id) AS _computed
+      FULL JOIN (
+          SELECT ${id} AS _id, (bitAnd(${newest}, 1) = 0, cityHash64(${stored_event}), ${stored_hashes}, ${stored_ranks}) AS stored
+          FROM ${state} FINAL PREWHERE ${objects} WHERE ${is_shown}) AS _state USING (_id)
       WHERE last_received < {before:DateTime64(3, 'UTC')} AND (computed.1 OR stored.1) AND (${differs})""";
 
   /**
@@ -65,7 +62,7 @@ final class StateSql implements AggregateSql {
    */
   private static final String EVENT_DIFFERS =
       """
-      (stored.1, stored.3[1]) != (computed.1, computed.3[1])
+      (stored.1, stored.2, stored.3[1]) != (computed.1, computed.2, computed.3[1])
           AND (stored.4[1] <= computed.4[1] OR (stored.1, stored.2) = (computed.1, computed.2))""";
 
   private static final String CELL_DIFFERS =
@@ -314,11 +311,12 @@ final class StateSql implements AggregateSql {
     return table.state().key().contains(column.name());
   }
 
-  /** Hashes text, because the hash of a NULL is NULL. */
+  /** Hashes text, because the hash of a NULL is NULL. The event has a cheaper hash of its own. */
   private static String hash(List<Cell> group, Function<Cell, String> value) {
     return group.stream()
-        .map(value)
-        .collect(Collectors.joining(", ", "cityHash64(toString(tuple(", ")))"));
+        .filter(cell -> !cell.name().equals(EVENT))
+        .map(cell -> ", " + value.apply(cell))
+        .collect(Collectors.joining("", "cityHash64(toString(tuple(0", ")))"));
   }
 
   private static <T> String array(List<T> items, Function<T, String> element) {
