@@ -171,7 +171,7 @@ final class TableAudit {
     return new Scope(
         before,
         isPartial ? Optional.of(inRange) : Optional.empty(),
-        Sql.of(offsets.beyondSql()).bindAll(offsets.parameters()),
+        Sql.of(offsets.laterSql()).bindAll(offsets.parameters()),
         Stream.concat(losses.partitions().stream(), losses.acceptedPartitions().stream()).toList());
   }
 }

@@ -9,6 +9,7 @@ import dev.hookline.tables.TableComparison;
 import dev.hookline.tables.TableComparison.Scope;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -99,7 +100,9 @@ public final class AggregateStore {
 
   /** Compares the objects or windows that the scope's events touched with the typed table. */
   public TableComparison compare(Scope scope) {
-    long differing = sql.countDifferences(client.withSettings(COMPARISON_SETTINGS), scope);
+    Map<String, String> settings = new HashMap<>(SETTINGS);
+    settings.putAll(COMPARISON_SETTINGS);
+    long differing = sql.countDifferences(client.withSettings(settings), scope);
     String example =
         "%s differs from its typed table in %s; if 'hookline status' names no cause, run 'hookline rebuild'"
             .formatted(
