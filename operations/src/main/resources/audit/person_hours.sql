@@ -1,5 +1,6 @@
 -- Compares each cell (org, source, person, hour, metric) of the hourly activity with the sum of its events' contributions.
--- v_employee_metrics_hourly adds the late events to the job's windows, so they count on both sides here.
+-- For new records it reads the job's windows, because the view would read whole hours again to add the late events. These
+-- then count on both sides.
 --
 -- A cell with an event beyond the audited offsets is unverified, because the job may not have added that event yet.
 SELECT
@@ -18,7 +19,7 @@ FROM
         max(amounts.3) AS unverified, NOT unverified AND recounted <> stored AS differs
     FROM
     (
-        SELECT org, source, person_id, hour, metric, (amount, if(late, amount, 0), is_later) AS amounts
+        SELECT org, source, person_id, hour, metric, (amount, if(late AND {adds_late:Bool}, amount, 0), is_later) AS amounts
         FROM
         (
             SELECT org, source, person_id, ${event_hour} AS hour, contributions, late, ${later} AS is_later
@@ -30,7 +31,7 @@ FROM
         UNION ALL
 
         SELECT org, source, person_id, hour, cell.1 AS metric, (toInt64(0), cell.2, 0) AS amounts
-        FROM internal_employee_windows
+        FROM ${stored}
         ARRAY JOIN [
             ('pr_opened', pr_opened),
             ('pr_merged', pr_merged),

@@ -30,9 +30,6 @@ public final class Audit {
   /** The job's maximum delay in writing a window: 5 s until it fires, and 1 s until the flush. */
   static final Duration FIRING_AND_FLUSH = Duration.ofSeconds(6);
 
-  /** The progress message that is sent when the recount starts, after the wait for the job. */
-  public static final String RECOUNTING = "recounting the aggregates";
-
   /** Selects counts that change with every write. */
   private static final String COUNTS =
       """

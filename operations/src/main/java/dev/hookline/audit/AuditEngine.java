@@ -38,7 +38,7 @@ final class AuditEngine {
   AuditReport run(Optional<Instant> since, AuditReport.Coverage coverage, Runnable awaitEvents)
       throws InterruptedException {
     boolean isNew = scope.kind() == AuditScope.Kind.NEW;
-    progress.accept(Audit.RECOUNTING);
+    progress.accept("recounting the aggregates");
     HourComparison hours =
         new HourComparison(clickHouse, scope, () -> hasGrown(log, scope.offsets()));
     HourComparison.Summary persons = hours.comparePersons();

@@ -68,7 +68,7 @@ public record AuditReport(
    * The result of recomputing an aggregate from the events and comparing it with the stored one.
    *
    * @param cells the number of aggregate rows (cells) that were examined
-   * @param unverified cells that could not be recounted
+   * @param unverified cells that a later event is still changing
    * @param differing cells that differ from the recount
    */
   public record Aggregates(long cells, long unverified, long differing) {}

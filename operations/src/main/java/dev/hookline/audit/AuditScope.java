@@ -12,7 +12,7 @@ record AuditScope(OffsetRanges offsets, Kind kind) {
     FULL,
     /** The records since a time. The whole table is still searched for their duplicates. */
     SINCE,
-    /** The records since the last audit. The work must not grow with the older events. */
+    /** The records since the last audit. Older rows are read only through an index. */
     NEW
   }
 

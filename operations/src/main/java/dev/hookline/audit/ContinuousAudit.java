@@ -98,9 +98,6 @@ public final class ContinuousAudit implements AutoCloseable {
   private final WebhookLog log;
   private final EndMarkers<Instant> markers = new EndMarkers<>();
 
-  /** The job's committed offsets at the previous poll. */
-  private Map<Integer, Long> committedBefore = Map.of();
-
   /**
    * The offsets up to which the job is known to have written all rows. They are kept only while
    * there is a backlog, so that the next audit need not wait for the job again.
@@ -167,12 +164,11 @@ public final class ContinuousAudit implements AutoCloseable {
     History history = clickHouse.one(Sql.of(HISTORY), History.class);
     OffsetRanges retained = log.unconfirmed();
     lag = OptionalLong.of(position.next(retained, retained.ends(), Long.MAX_VALUE).size());
-    committedBefore = committed;
     // Audit as soon as the first complete_until can be stored. Otherwise the status would say "No
     // recent audit" for a whole interval after a slow first start.
     boolean canClaimFirstTime =
         position.completeUntil().equals(Instant.EPOCH)
-            && markers.oldest().filter(ends -> ends.isReachedBy(committedBefore)).isPresent();
+            && markers.oldest().filter(ends -> ends.isReachedBy(committed)).isPresent();
     // After a stored failure, wait for the full interval.
     Duration pause = history.failed() ? interval : interval.minus(lastDuration);
     boolean due =
@@ -186,7 +182,7 @@ public final class ContinuousAudit implements AutoCloseable {
       return Optional.empty();
     }
     long startNanos = sleeper.nanoTime();
-    AuditReport report = audit(start, position, history);
+    AuditReport report = audit(start, position, history, committed);
     lastDuration = Duration.ofNanos(sleeper.nanoTime() - startNanos);
     return store(report);
   }
@@ -204,7 +200,8 @@ public final class ContinuousAudit implements AutoCloseable {
     return lag;
   }
 
-  private AuditReport audit(AuditStart start, AuditedOffsets last, History history)
+  private AuditReport audit(
+      AuditStart start, AuditedOffsets last, History history, Map<Integer, Long> committedBefore)
       throws InterruptedException {
     ClickHouseClient clickHouse = connections.clickHouse();
     Map<Integer, Long> settledBefore = settled;

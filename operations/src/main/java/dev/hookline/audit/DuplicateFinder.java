@@ -55,7 +55,7 @@ final class DuplicateFinder {
 
     String cause() {
       return blocks == 1
-          ? "in one block: it was accepted again after its token was dropped"
+          ? "in one block: it was accepted again, probably after its token was dropped"
           : "in " + blocks + " blocks: its record was read again";
     }
   }

@@ -94,7 +94,7 @@ final class EventComparison {
     for (OffsetRanges slice : ParallelSlices.split(scope.offsets(), 1 + total / sliceRecords)) {
       long before = done;
       compareSlice(
-          slice,
+          retained(slice),
           read ->
               progress.accept(
                   (before + read) + " of " + total + " records compared", before + read, total));
@@ -124,6 +124,24 @@ final class EventComparison {
         .flatMap(
             field -> examples.get(field).values().stream().map(text -> new Example(field, text)))
         .toList();
+  }
+
+  /**
+   * Leaves out the records that have expired since a manual audit began. The continuous audit must
+   * fail on them instead, so that its next run reports the gap.
+   */
+  private OffsetRanges retained(OffsetRanges slice) {
+    if (scope.kind() == AuditScope.Kind.NEW) {
+      return slice;
+    }
+    Map<Integer, Range> now = log.unconfirmed().ranges();
+    Map<Integer, Range> ranges = new TreeMap<>(slice.ranges());
+    ranges.replaceAll(
+        (partition, range) -> {
+          long first = Math.max(range.from(), now.getOrDefault(partition, range).from());
+          return new Range(Math.min(first, range.to()), range.to());
+        });
+    return new OffsetRanges(slice.topicId(), ranges);
   }
 
   private void compareSlice(OffsetRanges slice, LongConsumer progress) {
@@ -238,8 +256,10 @@ final class EventComparison {
   }
 
   private void findSoughtRows() {
+    // After a large loss, the continuous audit should report it rather than scan the table again.
+    boolean givesUp = scope.kind() == AuditScope.Kind.NEW && lost > MAX_SOUGHT / 10;
     Map<Long, Boolean> isAudited =
-        sought.isEmpty() ? Map.of() : RowFinder.find(clickHouse, scope, sought);
+        sought.isEmpty() || givesUp ? Map.of() : RowFinder.find(clickHouse, scope, sought);
     sought.forEach(
         (identity, record) -> {
           accepted += isAudited.getOrDefault(identity, false) ? 0 : 1;
@@ -275,6 +295,7 @@ final class EventComparison {
    */
   private void findRowsAtUnknownOffsets() {
     OffsetRanges before = log.now();
+    // Finding a row in a partition that Kafka lacks takes a scan of the whole table.
     String beyond = scope.kind() == AuditScope.Kind.NEW ? "${later}" : before.beyondSql();
     AtomicReference<OffsetRanges> after = new AtomicReference<>();
     clickHouse.binaryRows(

@@ -100,7 +100,12 @@ public final class HourComparison {
 
   /** Compares the hourly activity per person. */
   Summary comparePersons() {
-    Sql query = file("person_hours").with("is_changed", isFull ? "true" : IS_CHANGED);
+    boolean isNew = scope.kind() == AuditScope.Kind.NEW;
+    Sql query =
+        file("person_hours")
+            .with("is_changed", isFull ? "true" : IS_CHANGED)
+            .with("stored", isNew ? "internal_employee_windows" : "v_employee_metrics_hourly")
+            .bind("adds_late", isNew);
     if (isFull) {
       return recount(query.with("in_hours", "true"));
     }
@@ -116,17 +121,20 @@ public final class HourComparison {
   }
 
   /**
-   * Compares only the insert blocks of {@code events_by_hour} that were written since the preceding
-   * offsets, and then the whole hours in which those differ. A block can reach beyond the audited
-   * offsets, so its rows are sought at some distance around them. If that distance is too short, an
-   * hour is recounted needlessly.
+   * Compares only the new insert blocks of {@code events_by_hour}, and then the whole hours in
+   * which those differ.
+   *
+   * <p>A block's id has its time. The new blocks are those after the last block of the preceding
+   * offsets, which includes one whose rows were all merged away. A block can reach beyond the
+   * audited offsets, so its rows are also sought around them. If that misses some, or if the clocks
+   * of the TaskManagers differ, the only cost is a needless recount of an hour.
    */
   Summary compareNewBlocks() {
     Extent audited = extent(scope);
     if (audited.cells() == 0) {
       return Summary.ofEqualCells(0);
     }
-    long lastEarlierBlock = extent(around(0)).lastBlock();
+    long lastEarlierBlock = extent(around(/* lengths= */ 0)).lastBlock();
     Sql newBlocks =
         file("event_hours")
             .with("events", "normalized_events WHERE ${in_range}")
@@ -134,7 +142,8 @@ public final class HourComparison {
             .bind("first_block", Math.min(audited.firstBlock(), lastEarlierBlock + 1))
             .bind("last_block", audited.lastBlock());
     Summary blocks =
-        clickHouse.one(complete(around(2), inHours(newBlocks, audited.hours())), Summary.class);
+        clickHouse.one(
+            complete(around(/* lengths= */ 2), inHours(newBlocks, audited.hours())), Summary.class);
     Summary hours = compareEventHours(blocks.differingHours());
     return new Summary(
         audited.cells(), 0, hours.differingCells(), hours.examples(), hours.differingHours());

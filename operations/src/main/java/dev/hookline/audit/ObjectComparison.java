@@ -32,8 +32,10 @@ import java.util.stream.LongStream;
  * makes only these lookups, and so does not compare the content. Call {@link #run} once.
  */
 public final class ObjectComparison {
-  /** Each needs 16 bytes. With more stored rows, the events are compared in several passes. */
-  static final int ROWS_PER_PASS = 3_000_000;
+  /**
+   * Each needs up to 48 bytes. With more stored rows, the events are compared in several passes.
+   */
+  static final int ROWS_PER_PASS = 2_000_000;
 
   private static final int MAX_PENDING_KEYS = 20_000;
 

@@ -117,7 +117,8 @@ final class StoredSlice {
     int partition = (int) RowBinary.readLong(in);
     long offset = RowBinary.readLong(in);
     if (!offsets.contains(partition, offset)) {
-      throw new IOException("the query failed after its first rows"); // this is the error's text
+      // If a streamed query fails, ClickHouse appends its error to the rows.
+      throw new IOException("the query failed after its first rows; see ClickHouse's log");
     }
     return indexOf(partition, offset);
   }

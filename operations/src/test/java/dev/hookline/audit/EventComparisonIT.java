@@ -2,6 +2,7 @@ package dev.hookline.audit;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hookline.clients.kafka.OffsetRanges;
 import dev.hookline.clients.kafka.WebhookLog;
@@ -14,8 +15,10 @@ import java.util.Map;
 import java.util.StringJoiner;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -91,6 +94,17 @@ class EventComparisonIT extends AuditedLog {
 
     assertThat(compare(AuditScope.Kind.NEW, 1_000))
         .isEqualTo(new EventFindings(100, 0, 0, 0, 1, 0, 0, 0, 0, 0));
+  }
+
+  @Test
+  void recordsThatExpireDuringAManualAuditAreLeftOut() throws Exception {
+    send("a", "b");
+    store("a@0", "b@1");
+    TopicPartition partition = new TopicPartition(Topics.WEBHOOK_EVENTS, 0);
+    await(admin.deleteRecords(Map.of(partition, RecordsToDelete.beforeOffset(first + 1))).all());
+
+    assertThat(compare()).isEqualTo(new EventFindings(1, 0, 0, 1, 0, 0, 0, 0, 0, 0));
+    assertThatThrownBy(() -> compare(AuditScope.Kind.NEW)).hasMessageContaining("retention");
   }
 
   @Test
