@@ -129,6 +129,7 @@ final class TopicClients implements AutoCloseable {
     own.put(ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG, false);
     // an offset that retention has removed must be reported, not skipped
     own.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "none");
+    own.put(ConsumerConfig.MAX_POLL_RECORDS_CONFIG, 10_000);
     own.put(ConsumerConfig.FETCH_MAX_BYTES_CONFIG, FETCH_BYTES);
     own.put(ConsumerConfig.MAX_PARTITION_FETCH_BYTES_CONFIG, FETCH_BYTES);
     return KafkaErrors.open(
