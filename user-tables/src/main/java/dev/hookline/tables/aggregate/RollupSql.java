@@ -66,22 +66,22 @@ final class RollupSql implements AggregateSql {
 
   /**
    * Lists the windows that differ. One with a later event is left out, because the worker may not
-   * have added it.
+   * have added it. The aliases start with an underscore, so that they hide no column of the user.
    */
   private static final String COMPARISON =
       """
-      SELECT groupArray(org) AS orgs, groupArray(start) AS starts FROM (
-          SELECT org, start FROM (
-              SELECT org, _start AS start, cityHash64(count(), sum(cityHash64(tuple(${inputs})))) AS fingerprint,
-                  1 AS sign, max(_received_at) AS last_received
+      SELECT groupArray(org) AS orgs, groupArray(_start) AS starts FROM (
+          SELECT org, _start FROM (
+              SELECT org, _start, cityHash64(count(), sum(cityHash64(tuple(${inputs})))) AS _fingerprint,
+                  1 AS _sign, max(_received_at) AS _last_received
               FROM (SELECT *, toUInt32(${window}) AS _start FROM (%s) WHERE ${near_windows} AND (org, _start) IN ${windows})
               WHERE identity(%s) GROUP BY org, _start
               UNION ALL
               SELECT org, toUInt32(window_start), cityHash64(events, toUInt64(checksum - ${hash_of_groups})), -1, last_received
               FROM ${rollup} FINAL
               WHERE (org, toUInt32(window_start)) IN ${windows} AND (SELECT count() FROM ${rollup} WHERE ${is_marker}) > 0)
-          GROUP BY org, start
-          HAVING sum(toInt64(fingerprint) * sign) != 0 AND max(last_received) < {before:DateTime64(3, 'UTC')})""";
+          GROUP BY org, _start
+          HAVING sum(toInt64(_fingerprint) * _sign) != 0 AND max(_last_received) < {before:DateTime64(3, 'UTC')})""";
 
   private static final String ALL_WINDOWS =
       """
@@ -246,10 +246,12 @@ final class RollupSql implements AggregateSql {
     long length = WINDOW_LENGTHS.getOrDefault(rollup.window(), Duration.ZERO).toSeconds();
     StringJoiner ranges = new StringJoiner(" OR ", "(", ")");
     TreeSet<Long> remaining = new TreeSet<>(starts);
+    // ClickHouse takes seconds to analyse hundreds of ranges, so only the widest gaps are left out.
+    long minGap = (remaining.last() - remaining.first()) / 8;
     while (!remaining.isEmpty()) {
       long first = remaining.first();
       long end = first;
-      while (!remaining.isEmpty() && remaining.first() <= end) {
+      while (!remaining.isEmpty() && remaining.first() <= end + minGap) {
         end = remaining.pollFirst() + 2 * length;
       }
       // The window 0 also has all earlier times.

@@ -220,6 +220,20 @@ class RollupIT {
   }
 
   @Test
+  void theAuditsOwnNamesHideNoColumnOfTheUser() throws IOException {
+    Files.writeString(
+        folder.resolve("moves.yaml"),
+        "source: custom-shop\ncolumns: {start: {path: cents, type: Int64}, sign: {path: cents, type: Int64}, last_received: {path: cents, type: Int64}}");
+    shop.apply();
+    shop.store("1", "{\"cents\": 3}");
+    follow(
+        "{from: moves, window: 1h, where: sign > 1, columns: {cents: sum(start + last_received)}}");
+
+    assertThat(read("cents")).containsExactly("6");
+    assertThat(shop.auditAggregates("true", "false")).isEmpty();
+  }
+
+  @Test
   void tooManyGroupsAreAnErrorOnlyForThatWindow() throws IOException {
     shop.store("1", "{\"cents\": 3}");
     follow(FILE + "groupBy: email");
