@@ -6,6 +6,7 @@ import dev.hookline.audit.AuditReport.Example;
 import dev.hookline.audit.StoredSlice.Reject;
 import dev.hookline.audit.StoredSlice.Row;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.clients.kafka.OffsetRanges;
 import dev.hookline.clients.kafka.OffsetRanges.Range;
 import dev.hookline.clients.kafka.WebhookLog;
@@ -26,6 +27,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -55,6 +57,11 @@ final class EventComparison {
   private static final Map<String, String> STREAMING =
       Map.of("wait_end_of_query", "0", "max_threads", "2");
 
+  private static final String IDENTITY_OF_ROW =
+      """
+      SELECT concat(org, ':', source, ':', event_id) FROM normalized_events
+      WHERE kafka_partition = {partition:Int32} AND kafka_offset = {offset:Int64} AND toInt64(${hash}) = {identity:Int64} LIMIT 1""";
+
   private record Position(int partition, long offset) {
     static final Comparator<Position> ORDER =
         Comparator.comparingInt(Position::partition).thenComparingLong(Position::offset);
@@ -69,7 +76,7 @@ final class EventComparison {
   private final WebhookLog log;
   private final AuditScope scope;
   private final Map<Long, RowFinder.Sought> sought = new HashMap<>();
-  private final Map<String, TreeMap<Position, String>> examples = new HashMap<>();
+  private final Map<String, TreeMap<Position, Supplier<String>>> examples = new HashMap<>();
   private long accepted;
   private long rejected;
   private long late;
@@ -122,7 +129,8 @@ final class EventComparison {
             "expired", "invented", "payload_mismatch", "lost", "duplicates", "physical_duplicates")
         .filter(examples::containsKey)
         .flatMap(
-            field -> examples.get(field).values().stream().map(text -> new Example(field, text)))
+            field ->
+                examples.get(field).values().stream().map(text -> new Example(field, text.get())))
         .toList();
   }
 
@@ -154,7 +162,8 @@ final class EventComparison {
               for (long offset = range.from(); offset < range.to(); offset++) {
                 for (Row row = stored.takeRows(partition, offset); row != null; row = row.next()) {
                   rows++;
-                  countInvented(new Position(partition, offset), "Kafka has no record there");
+                  countInvented(
+                      row.identity(), new Position(partition, offset), "Kafka has no record there");
                 }
               }
             });
@@ -171,7 +180,7 @@ final class EventComparison {
         hasRow = true;
         compareContent(record, row, at);
       } else {
-        countInvented(at, "the Kafka record there belongs to a different event");
+        countInvented(row.identity(), at, "the Kafka record there belongs to a different event");
       }
     }
     Reject rejects = stored.rejectsAt(at.partition, at.offset);
@@ -202,7 +211,8 @@ final class EventComparison {
       return;
     }
     payloadMismatch++;
-    example("payload_mismatch", at, "the row at " + at + ": " + difference);
+    example(
+        "payload_mismatch", at, new String(record.key(), UTF_8) + " at " + at + ": " + difference);
   }
 
   /** The payload is the record's JSON, form-decoded if necessary, with U+FFFD for invalid UTF-8. */
@@ -302,28 +312,44 @@ final class EventComparison {
         scope
             .withOffsets(before)
             .query(
-                "SELECT toInt64(kafka_partition), kafka_offset FROM normalized_events WHERE "
-                    + beyond),
+                "SELECT toInt64(kafka_partition), kafka_offset, %s FROM normalized_events WHERE %s"
+                    .formatted(StoredSlice.IDENTITY, beyond)),
         in -> {
           Position at = new Position((int) RowBinary.readLong(in), RowBinary.readLong(in));
+          long identity = RowBinary.readLong(in);
           Range range =
               after
                   .updateAndGet(known -> known == null ? log.now() : known)
                   .ranges()
                   .get(at.partition);
           if (range == null || at.offset >= range.to()) {
-            countInvented(at, "the log has no such offset");
+            countInvented(identity, at, "the log has no such offset");
           }
         });
   }
 
-  private void countInvented(Position at, String reason) {
+  private void countInvented(long identity, Position at, String reason) {
     invented++;
-    example("invented", at, "the row at " + at + ": " + reason);
+    example("invented", at, () -> identityOf(identity, at) + " at " + at + ": " + reason);
+  }
+
+  private String identityOf(long identity, Position at) {
+    Sql row =
+        Sql.of(IDENTITY_OF_ROW)
+            .with("hash", StoredSlice.IDENTITY)
+            .bind("partition", at.partition)
+            .bind("offset", at.offset)
+            .bind("identity", identity);
+    return clickHouse.strings(row).stream().findFirst().orElse("a row");
   }
 
   private void example(String field, Position at, String text) {
-    TreeMap<Position, String> kept =
+    example(field, at, () -> text);
+  }
+
+  /** Takes a text that is computed only if the example is kept. */
+  private void example(String field, Position at, Supplier<String> text) {
+    TreeMap<Position, Supplier<String>> kept =
         examples.computeIfAbsent(field, name -> new TreeMap<>(Position.ORDER));
     kept.putIfAbsent(at, text);
     if (kept.size() > EXAMPLES_PER_FIELD) {
