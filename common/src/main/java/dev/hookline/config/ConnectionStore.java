@@ -57,7 +57,7 @@ public record ConnectionStore(Path directory) {
 
   /**
    * The time at which {@code hookline connect} last stored access to the provider's API. The file's
-   * modification time would not do, because Kubernetes sets it anew in each pod.
+   * modification time would not do, because Kubernetes resets it in each pod.
    */
   public record Connected(Instant at) {}
 

@@ -84,7 +84,7 @@ final class YamlEditor {
     }
   }
 
-  /** Parses the text anew, because each change moves the positions of the nodes after it. */
+  /** Parses the text again, because each change moves the positions of the nodes after it. */
   private Optional<Node> find(List<String> path) {
     Optional<Node> node = Optional.of(new Yaml().compose(new StringReader(text)));
     for (String key : path) {

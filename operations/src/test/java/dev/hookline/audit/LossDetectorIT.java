@@ -134,7 +134,7 @@ class LossDetectorIT {
   @Test
   void restoredRowsAreNotNewWhateverTheirBlockNumbers() {
     for (String table : List.of("normalized_events", "event_keys")) {
-      // A restored part is numbered anew, but its rows keep the numbers of the other server.
+      // A restored part gets a new number, but its rows keep the numbers of the other server.
       run("CREATE TABLE other AS " + table);
       run("ALTER TABLE other ATTACH PARTITION 202405 FROM " + table);
       for (int block = 0; block < 5; block++) {

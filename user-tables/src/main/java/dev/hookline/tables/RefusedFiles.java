@@ -39,7 +39,7 @@ public final class RefusedFiles {
   /**
    * Records the outcome of a migration.
    *
-   * @param isOutdated selects the earlier refusals that this migration has decided anew
+   * @param isOutdated selects the earlier refusals that this migration has checked again
    * @param refused the message of each file that it has refused
    */
   static void update(

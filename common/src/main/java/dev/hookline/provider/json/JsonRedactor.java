@@ -146,7 +146,7 @@ public final class JsonRedactor {
    * Reports the ranges to remove within the value that starts at the current token. The parser's
    * nesting limit bounds the recursion.
    *
-   * @param everywhere the paths that start anew at each field
+   * @param everywhere the paths that also start at each field
    */
   private static void visit(
       byte[] json,
