@@ -1,10 +1,10 @@
 package dev.hookline.factstore;
 
+import dev.hookline.clients.changes.ErasureLabel;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.facts.scope.RepositoryKey;
 import dev.hookline.model.WorkflowRun;
-import dev.hookline.schema.objects.ErasureLabel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

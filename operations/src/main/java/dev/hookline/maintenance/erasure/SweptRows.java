@@ -1,10 +1,10 @@
 package dev.hookline.maintenance.erasure;
 
+import dev.hookline.clients.changes.ErasureLabel;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.maintenance.table.MergeTreeTable;
 import dev.hookline.maintenance.table.MergeTreeTable.Column;
 import dev.hookline.schema.ApplicationSchema;
-import dev.hookline.schema.objects.ErasureLabel;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;

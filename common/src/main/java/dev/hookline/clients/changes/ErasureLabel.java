@@ -1,4 +1,4 @@
-package dev.hookline.schema.objects;
+package dev.hookline.clients.changes;
 
 /**
  * Marks the mutation of an erasure that keeps all keys and changes only the rows from one block
