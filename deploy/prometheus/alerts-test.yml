@@ -17,7 +17,7 @@ tests:
       - {series: hookline_pipeline_broken_tables, values: 0x18 1 0 1x19}
       - {series: hookline_pipeline_stalled_partitions, values: 0x18 1 0 1x19}
       - {series: hookline_pipeline_skipped_blocks, values: 0x20 2x20}
-      - {series: hookline_pipeline_lag_records, values: 0x15 20000x25}
+      - {series: hookline_pipeline_lag_seconds, values: 0x15 200x25}
       - {series: 'hookline_pipeline_facts_age_seconds{instance="b"}', values: 30x15 60+60x25}
       - {series: hookline_pipeline_audit_ok, values: 1x20 0x20}
       - {series: 'hookline_pipeline_audit_ok{instance="restored"}', values: 1x20 0x20}

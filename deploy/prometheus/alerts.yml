@@ -80,7 +80,7 @@ groups:
           runbook: Insert the blocks and delete their files, as docs/operate/troubleshooting.md#clickhouse-rejects-a-block says.
 
       - alert: HooklineDataBehind
-        expr: hookline_pipeline_lag_records > 10000 or hookline_pipeline_facts_age_seconds > 180
+        expr: hookline_pipeline_lag_seconds > 180 or hookline_pipeline_facts_age_seconds > 180
         for: 10m
         labels: {severity: warning}
         annotations:

@@ -18,7 +18,7 @@ public final class PackageRules {
   /** What the command, the worker and the console all have on their class path. */
   public static final String LIBRARIES =
       BASE
-          + " clients outbox schema tables task application panels reconciler status alerts audit maintenance";
+          + " clients outbox schema tables task watermark application panels reconciler status alerts audit maintenance";
 
   private static final Pattern TESTS = Pattern.compile(".*(/test-classes/|-tests[.]jar).*");
 

@@ -34,13 +34,14 @@ class PackageRulesTest {
     "task, ''",
     "panels, " + TABLES,
     "reconciler, clients outbox " + BASE,
-    "application, clients task panels reconciler " + BASE,
-    "status, application " + TABLES,
+    "watermark, task " + TABLES,
+    "application, watermark clients task panels reconciler " + BASE,
+    "status, watermark " + TABLES,
     "alerts, application outbox " + TABLES,
-    "audit, application status " + TABLES,
+    "audit, application status watermark " + TABLES,
     "maintenance, audit status outbox " + TABLES,
     "worker, server " + LIBRARIES,
-    "console, server application panels status " + TABLES,
+    "console, server application panels status watermark " + TABLES,
     "cli, " + LIBRARIES,
     "standalone, gateway worker console cli simulator " + LIBRARIES
   })

@@ -2,11 +2,9 @@ package dev.hookline.console;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.hookline.application.ApplicationProgress;
 import dev.hookline.panels.PeopleVisibility;
 import dev.hookline.status.Completeness;
 import dev.hookline.status.Figure;
-import dev.hookline.status.Observation.Measurement;
 import dev.hookline.status.Status;
 import dev.hookline.status.StatusReader;
 import dev.hookline.status.WorkerProbe;
@@ -53,8 +51,8 @@ final class StatusApi {
       long now = System.nanoTime();
       if (lastStatus != null && now - lastNanos <= MAX_RATE_INTERVAL.toNanos()) {
         double seconds = (now - lastNanos) / 1e9;
-        status = withRate(status, Figure.ACCEPTED, Figure.ACCEPTED_PER_SECOND, seconds);
-        status = withRate(status, Figure.ROWS, Figure.ROWS_PER_SECOND, seconds);
+        addRate(status, Figure.ACCEPTED, Figure.ACCEPTED_PER_SECOND, seconds);
+        addRate(status, Figure.ROWS, Figure.ROWS_PER_SECOND, seconds);
       }
       lastStatus = status;
       lastNanos = now;
@@ -62,13 +60,12 @@ final class StatusApi {
     return lastStatus;
   }
 
-  private Status withRate(Status status, Figure counter, Figure rate, double seconds) {
+  private void addRate(Status status, Figure counter, Figure rate, double seconds) {
     Double previous = lastStatus.figures().get(counter);
     Double current = status.figures().get(counter);
     if (previous != null && current != null && current >= previous) {
-      return status.with(List.of(new Measurement(rate, (current - previous) / seconds)));
+      status.set(rate, (current - previous) / seconds);
     }
-    return status;
   }
 
   /**
@@ -86,7 +83,7 @@ final class StatusApi {
         .forEach((component, health) -> components.put(component.label(), health.state().label()));
     return Map.of(
         "completeness", Completeness.of(status, org),
-        "staleDataWarnings", staleDataWarnings(status, org, people),
+        "staleDataWarnings", status.staleDataWarnings(org, people == PeopleVisibility.VISIBLE),
         "components", components,
         "refusals", status.gatewaySettings().path("refusals"),
         "refusalWarnings", status.refusalWarnings(),
@@ -96,12 +93,6 @@ final class StatusApi {
         "figures", status.figuresByLabel(),
         "viewWarnings", status.viewWarnings(),
         "texts", status.textsByLabel());
-  }
-
-  private static List<String> staleDataWarnings(
-      Status status, String org, PeopleVisibility people) {
-    ApplicationProgress.Organisation progress = status.application().of(org);
-    return people == PeopleVisibility.VISIBLE ? progress.warningsWithErrors() : progress.warnings();
   }
 
   private static List<String> outagesWithoutErrors(Status status) {

@@ -72,7 +72,6 @@ public class ConsoleBrowser implements AutoCloseable {
         new StubServer()
             .stub("/settings", SETTINGS.formatted(""))
             .stub("/tasks", "[]")
-            .stub("/delay", "")
             .stub("/alerts", ALERTS);
   }
 

@@ -1,11 +1,11 @@
 package dev.hookline.factstore;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.hookline.application.ApplicationProgress;
 import dev.hookline.clients.Numbers;
 import dev.hookline.clients.Sleeper;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.watermark.Stage;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -27,12 +27,12 @@ public final class FactProgress {
 
   /**
    * The lag above which the facts are reported as behind. An idle worker stays below it, because it
-   * publishes its progress every 10 seconds.
+   * publishes its progress about every 12 seconds.
    */
   public static final Duration MAX_AGE = Duration.ofSeconds(30);
 
   /** The value of {@code org} that means all organisations, here and in {@code fact_progress}. */
-  public static final String ALL = ApplicationProgress.ALL_ORGANISATIONS;
+  public static final String ALL = Stage.ALL_ORGANISATIONS;
 
   private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
   private static final int MAX_NAMED_ORGANISATIONS = 5;
@@ -70,6 +70,10 @@ public final class FactProgress {
       return withoutError() + ": " + error;
     }
 
+    String warning() {
+      return withoutError() + ". 'hookline status' has the error.";
+    }
+
     private String withoutError() {
       return "The facts of %s%s in %s cannot be computed, and stay as they were"
           .formatted(scope, scopes > 1 ? " and " + (scopes - 1) + " more" : "", org);
@@ -87,6 +91,10 @@ public final class FactProgress {
   public record Reading(
       Instant now, Instant currentAt, Map<String, Instant> organisations, List<Failure> failures) {
 
+    /** The progress of a database in which no facts were computed. */
+    public static final Reading NONE =
+        new Reading(Instant.EPOCH, Instant.EPOCH, Map.of(), List.of());
+
     /** Returns this reading narrowed to one organisation, or unchanged for {@link #ALL}. */
     public Reading of(String org) {
       if (org.equals(ALL)) {
@@ -100,38 +108,27 @@ public final class FactProgress {
           failures.stream().filter(failure -> failure.org().equals(org)).toList());
     }
 
-    public long failedScopes() {
-      return failures.stream().mapToLong(Failure::scopes).sum();
+    boolean isBehind() {
+      return age().compareTo(MAX_AGE) > 0;
     }
 
     /** Returns the organisations whose facts lag by more than {@link #MAX_AGE}, sorted by name. */
     public List<String> behind() {
-      return organisations.keySet().stream()
-          .filter(org -> of(org).age().compareTo(MAX_AGE) > 0)
-          .toList();
+      return organisations.keySet().stream().filter(org -> of(org).isBehind()).toList();
     }
 
     /**
      * Returns a warning for each organisation whose metrics are behind, and for each that has a
      * failed scope. There are at most five warnings of either kind.
-     *
-     * @param withErrors whether to include the error messages, which may contain personal data
      */
-    public List<String> warnings(boolean withErrors) {
-      Stream<String> failed =
-          failures.stream()
-              .map(
-                  failure ->
-                      withErrors
-                          ? failure.line()
-                          : failure.withoutError() + ". 'hookline status' has the error.");
+    public List<String> warnings() {
       return Stream.concat(
               behind().stream().limit(MAX_NAMED_ORGANISATIONS).map(this::describeLag),
-              failed.limit(MAX_NAMED_ORGANISATIONS))
+              failures.stream().map(Failure::warning).limit(MAX_NAMED_ORGANISATIONS))
           .toList();
     }
 
-    private String describeLag(String org) {
+    String describeLag(String org) {
       Reading reading = of(org);
       return reading.hasFacts()
           ? "The metrics of %s are %s behind: they may lack events since %s."

@@ -1,8 +1,8 @@
 package dev.hookline.metrics;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.hookline.application.Application;
 import dev.hookline.application.ApplicationPages;
-import dev.hookline.application.ApplicationProgress;
 import dev.hookline.application.ApplicationTasks;
 import dev.hookline.application.AuditCheck;
 import dev.hookline.application.TaskContext;
@@ -12,8 +12,13 @@ import dev.hookline.factstore.FactProgress;
 import dev.hookline.factstore.MetricsProgress;
 import dev.hookline.metrics.console.MetricsPages;
 import dev.hookline.metrics.worker.MetricsTasks;
+import dev.hookline.watermark.Stage;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /**
  * Adds the delivery metrics to the pipeline. Each process has only its own jars beside the
@@ -37,13 +42,16 @@ public final class MetricsApplication implements Application {
   }
 
   @Override
-  public ApplicationProgress progress(ClickHouseClient clickHouse) {
-    return MetricsProgress.of(new FactProgress(clickHouse).read());
+  public List<Stage> stages(ClickHouseClient clickHouse, UnaryOperator<Instant> completeUntil) {
+    return MetricsProgress.stages(new FactProgress(clickHouse).read(), completeUntil);
   }
 
   @Override
-  public ApplicationProgress unknownProgress() {
-    return MetricsProgress.unknown();
+  public Map<String, JsonNode> statusFields(Optional<ClickHouseClient> clickHouse) {
+    return MetricsProgress.statusFields(
+        clickHouse
+            .map(client -> new FactProgress(client).read())
+            .orElse(FactProgress.Reading.NONE));
   }
 
   @Override

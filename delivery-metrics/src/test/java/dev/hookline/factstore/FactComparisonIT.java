@@ -110,7 +110,7 @@ class FactComparisonIT {
             + " FROM fact_scopes FINAL LIMIT 1");
     FactProgress.Reading reading = new FactProgress(analyst).read();
 
-    assertThat(reading.failedScopes()).isEqualTo(1);
+    assertThat(reading.failures().get(0).scopes()).isEqualTo(1);
     assertThat(reading.failures().get(0).line()).contains("in acme", "a bug");
     assertThat(reading.of("other").failures()).isEmpty();
   }

@@ -1,9 +1,15 @@
 package dev.hookline.application;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.watermark.Stage;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /**
  * An application on top of the pipeline's tables, such as the delivery metrics. The command, the
@@ -38,14 +44,24 @@ public interface Application {
     return Optional.empty();
   }
 
-  /** Queries the progress of all organisations. It needs only the analyst's privileges. */
-  default ApplicationProgress progress(ClickHouseClient clickHouse) {
-    return ApplicationProgress.NONE;
+  /**
+   * Queries how far the application has processed the events. It needs only the analyst's
+   * privileges.
+   *
+   * @param completeUntil converts a time on ClickHouse's clock, before which all inserted rows are
+   *     processed, to {@link Stage#completeUntil}
+   */
+  default List<Stage> stages(ClickHouseClient clickHouse, UnaryOperator<Instant> completeUntil) {
+    return List.of();
   }
 
-  /** Returns the progress to report while ClickHouse does not respond. */
-  default ApplicationProgress unknownProgress() {
-    return ApplicationProgress.NONE;
+  /**
+   * Queries the fields that the application adds to {@code hookline status --json}.
+   *
+   * @param clickHouse empty if it does not respond, in which case the fields have no values
+   */
+  default Map<String, JsonNode> statusFields(Optional<ClickHouseClient> clickHouse) {
+    return Map.of();
   }
 
   /**

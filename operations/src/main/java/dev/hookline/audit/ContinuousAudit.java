@@ -9,14 +9,15 @@ import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.clients.kafka.OffsetRanges;
 import dev.hookline.clients.kafka.OffsetRanges.Range;
 import dev.hookline.clients.kafka.WebhookLog;
-import dev.hookline.clients.progress.CatchUp;
-import dev.hookline.clients.progress.EndMarkers;
 import dev.hookline.clients.progress.JobProgress;
 import dev.hookline.clients.progress.WaitBudget;
 import dev.hookline.status.StoredLosses;
 import dev.hookline.tables.TableProgress;
+import dev.hookline.watermark.JobTracker;
+import dev.hookline.watermark.Stage;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -30,9 +31,9 @@ import java.util.function.Supplier;
  * Call {@link #poll} every few seconds. It audits once per configured interval, or sooner, for
  * example if there is a backlog.
  *
- * <p>Each audit notes its start time together with the topic's end offsets. Once audits have passed
- * up to those offsets, that time is stored as {@code complete_until}, the time up to which the data
- * is complete.
+ * <p>An audit covers the records that the {@link JobTracker} reports as stored. Once audits have
+ * passed up to those offsets, the tracker's time is stored as {@code complete_until}, the time up
+ * to which the data is complete.
  *
  * <p>The {@code audits} table holds all state that must survive a restart. Two instances may audit
  * the same records, which is harmless. Not thread-safe.
@@ -68,8 +69,8 @@ public final class ContinuousAudit implements AutoCloseable {
    */
   private static final int RECHECKED_RECORDS = 20;
 
-  /** How long an audit waits for the job to commit the end offsets that the audit has just read. */
-  private static final Duration COMMIT_TIMEOUT = Duration.ofSeconds(10);
+  /** How far the audits may fall behind. It is twice the largest allowed {@code audit.interval}. */
+  private static final Duration MAX_LAG = Duration.ofMinutes(20);
 
   private static final String HISTORY =
       """
@@ -90,21 +91,26 @@ public final class ContinuousAudit implements AutoCloseable {
   }
 
   private final Connections connections;
+  private final JobTracker job;
   private final Optional<AuditCheck> check;
   private final Supplier<List<TableProgress>> tables;
   private final Duration interval;
   private final int maxRecords;
   private final Sleeper sleeper;
   private final WebhookLog log;
-  private final EndMarkers<Instant> markers = new EndMarkers<>();
 
-  /**
-   * The offsets up to which the job is known to have written all rows. They are kept only while
-   * there is a backlog, so that the next audit need not wait for the job again.
-   */
-  private Map<Integer, Long> settled = Map.of();
+  /** Where the audits of a backlog end. It stays fixed, so that they wait for the job only once. */
+  private Optional<JobTracker.Stored> backlogEnd = Optional.empty();
 
-  private volatile OptionalLong lag = OptionalLong.empty();
+  /** As of the last poll. */
+  private volatile Optional<AuditedOffsets> audited = Optional.empty();
+
+  private long dueNanos;
+  private boolean hasFailed;
+
+  /** How far this process's clock is ahead of {@link AuditStart#time}. */
+  private Duration clockError = Duration.ZERO;
+
   private boolean hasBacklog;
   private boolean differedBefore;
 
@@ -125,26 +131,46 @@ public final class ContinuousAudit implements AutoCloseable {
    */
   public ContinuousAudit(
       Connections connections,
+      JobTracker job,
       Optional<AuditCheck> check,
       Supplier<List<TableProgress>> tables,
       Duration interval) {
-    this(connections, check, tables, interval, MAX_RECORDS, Sleeper.SYSTEM);
+    this(connections, job, check, tables, interval, MAX_RECORDS, Sleeper.SYSTEM);
   }
 
   ContinuousAudit(
       Connections connections,
+      JobTracker job,
       Optional<AuditCheck> check,
       Supplier<List<TableProgress>> tables,
       Duration interval,
       int maxRecords,
       Sleeper sleeper) {
     this.connections = connections.with(connections.clickHouse().withSettings(SETTINGS));
+    this.job = job;
     this.check = check;
     this.tables = tables;
     this.interval = interval;
     this.maxRecords = maxRecords;
     this.sleeper = sleeper;
     this.log = WebhookLog.failingFast(connections.kafka());
+    this.dueNanos = sleeper.nanoTime();
+  }
+
+  /** Queries until when the audits of any worker or command have passed. */
+  public static Stage stage(ClickHouseClient clickHouse) {
+    Instant until = AuditedOffsets.read(clickHouse).completeUntil();
+    String lag =
+        until.plus(MAX_LAG).isAfter(Instant.now())
+            ? ""
+            : "The job is up to date, but the newest events are not audited."
+                + " Check the worker's task 'audit' with 'hookline status', or run 'hookline audit'.";
+    return new Stage(Stage.Kind.AUDIT, "audit", until, lag);
+  }
+
+  /** Returns false if {@link #poll} would do nothing. It sends no query. */
+  public boolean mayBeDue() {
+    return sleeper.nanoTime() - dueNanos >= 0 || (!hasFailed && canClaimAnInterval());
   }
 
   /**
@@ -156,35 +182,54 @@ public final class ContinuousAudit implements AutoCloseable {
   public Optional<AuditReport> poll() throws InterruptedException {
     ClickHouseClient clickHouse = connections.clickHouse();
     AuditStart start = AuditStart.read(clickHouse);
-    Instant startedAt = start.time();
-    Map<Integer, Long> committed = log.committed();
+
     // Read the audited offsets before the end offsets. Otherwise another worker could store audited
     // offsets beyond those end offsets in between.
     AuditedOffsets position = AuditedOffsets.read(clickHouse);
     History history = clickHouse.one(Sql.of(HISTORY), History.class);
-    OffsetRanges retained = log.unconfirmed();
-    lag = OptionalLong.of(position.next(retained, retained.ends(), Long.MAX_VALUE).size());
-    // Audit as soon as the first complete_until can be stored. Otherwise the status would say "No
-    // recent audit" for a whole interval after a slow first start.
-    boolean canClaimFirstTime =
-        position.completeUntil().equals(Instant.EPOCH)
-            && markers.oldest().filter(ends -> ends.isReachedBy(committed)).isPresent();
+    audited = Optional.of(position);
+    hasFailed = history.failed();
+    clockError = Duration.between(start.time(), Instant.now());
     // After a stored failure, wait for the full interval.
     Duration pause = history.failed() ? interval : interval.minus(lastDuration);
-    boolean due =
-        !history.hasAuditWithin(pause, startedAt)
-            || (!history.failed()
-                && (hasBacklog
-                    || differedBefore
-                    || canClaimFirstTime
-                    || (awaitsTables && new TableAudit(clickHouse).isUpToDate(tables))));
-    if (!due) {
+    boolean isUrgent =
+        hasBacklog
+            || differedBefore
+            || (awaitsTables
+                ? new TableAudit(clickHouse).isUpToDate(tables)
+                : canClaimAnInterval());
+    if (history.hasAuditWithin(pause, start.time()) && (history.failed() || !isUrgent)) {
+      Duration wait = Duration.between(start.time(), history.last().plus(pause));
+      dueNanos = sleeper.nanoTime() + (awaitsTables && !hasFailed ? 0 : wait.toNanos());
       return Optional.empty();
     }
     long startNanos = sleeper.nanoTime();
-    AuditReport report = audit(start, position, history, committed);
+    dueNanos = startNanos;
+    AuditReport report = audit(start, position, history);
     lastDuration = Duration.ofNanos(sleeper.nanoTime() - startNanos);
     return store(report);
+  }
+
+  /**
+   * Returns whether an audit would advance {@code complete_until} by more than the interval. After
+   * a first start or a long stop, the status would otherwise say "No recent audit" for a whole
+   * interval.
+   */
+  private boolean canClaimAnInterval() {
+    Instant until = claimOf(job.stored());
+    return audited
+        .filter(position -> position.completeUntil().plus(interval).isBefore(until))
+        .isPresent();
+  }
+
+  /**
+   * Returns the tracker's time, corrected so that one clock that is ahead claims no later event.
+   */
+  private Instant claimOf(JobTracker.Stored stored) {
+    return Collections.max(
+        List.of(
+            Instant.EPOCH,
+            stored.completeUntil().minus(clockError).truncatedTo(ChronoUnit.MILLIS)));
   }
 
   /**
@@ -195,24 +240,29 @@ public final class ContinuousAudit implements AutoCloseable {
     return hasBacklog;
   }
 
-  /** Returns the number of records that were still unaudited at the last poll. Thread-safe. */
+  /** Returns the number of records that are not audited, if it is known. Thread-safe. */
   public OptionalLong lag() {
-    return lag;
+    return audited
+        .flatMap(
+            position -> job.retained().map(all -> position.next(all, all.ends(), Long.MAX_VALUE)))
+        .map(unaudited -> OptionalLong.of(unaudited.size()))
+        .orElse(OptionalLong.empty());
   }
 
-  private AuditReport audit(
-      AuditStart start, AuditedOffsets last, History history, Map<Integer, Long> committedBefore)
+  private AuditReport audit(AuditStart start, AuditedOffsets last, History history)
       throws InterruptedException {
     ClickHouseClient clickHouse = connections.clickHouse();
-    Map<Integer, Long> settledBefore = settled;
-    settled = Map.of();
     StoredLosses losses = new LossDetector(clickHouse).check();
-    OffsetRanges all = markEnds(start.time(), committedBefore);
-    Map<Integer, Long> committed = hasBacklog ? log.committed() : awaitCommit(all);
+    JobTracker.Stored latest = job.stored();
+    // A recovery sets the job back, and the end of a backlog with it.
+    Optional<JobTracker.Stored> settled = backlogEnd.filter(latest::includes);
+    backlogEnd = Optional.empty();
+    JobTracker.Stored end = settled.orElse(latest);
+    OffsetRanges all = log.now();
     AuditedOffsets position = rewindIfTruncated(last, all);
-    OffsetRanges unaudited = position.next(all, committed, Long.MAX_VALUE);
-    OffsetRanges offsets = position.next(all, committed, maxRecords);
-    Instant until = markers.removeReachedBy(offsets.ends()).orElse(Instant.EPOCH);
+    OffsetRanges unaudited = position.next(all, end.offsets(), Long.MAX_VALUE);
+    OffsetRanges offsets = position.next(all, end.offsets(), maxRecords);
+    Instant until = end.isCoveredBy(offsets) ? claimOf(end) : Instant.EPOCH;
     AuditReport.Coverage coverage =
         new AuditReport.Coverage(
             start.order(),
@@ -222,8 +272,7 @@ public final class ContinuousAudit implements AutoCloseable {
     hasBacklog = offsets.size() < unaudited.size();
 
     Instant startedAt = Audit.now(clickHouse);
-    boolean isSettled = offsets.size() == 0 || (hasBacklog && offsets.isReachedBy(settledBefore));
-    if (!isSettled) {
+    if (offsets.size() > 0 && settled.isEmpty()) {
       awaitJob(unaudited);
     }
     Instant stored = Audit.now(clickHouse);
@@ -240,41 +289,9 @@ public final class ContinuousAudit implements AutoCloseable {
     }
     awaitsTables = !report.coverage().equals(coverage);
     if (hasBacklog && report.passed()) {
-      settled = isSettled ? settledBefore : unaudited.ends();
+      backlogEnd = Optional.of(end);
     }
     return report.withLosses(losses);
-  }
-
-  /**
-   * Returns the topic's current offset ranges, and remembers that the data is complete until {@code
-   * time} once audits have reached their ends. Nothing is remembered if accepted events may be
-   * missing from Kafka, which is the case if the outbox may hold events or a partition ends before
-   * the job's committed offset.
-   */
-  private OffsetRanges markEnds(Instant time, Map<Integer, Long> committed) {
-    // Check the outbox before the topic, because an event may move to Kafka at any time.
-    boolean isAllInKafka = !connections.outboxMayHaveEvents();
-    OffsetRanges all = log.now();
-    Map<Integer, Long> ends = all.ends();
-    boolean hasAllCommitted =
-        committed.entrySet().stream()
-            .allMatch(next -> next.getValue() <= ends.getOrDefault(next.getKey(), 0L));
-    if (isAllInKafka && hasAllCommitted) {
-      markers.add(time, all);
-    }
-    return all;
-  }
-
-  /**
-   * Waits until the job has committed the given end offsets or the timeout expires, and returns the
-   * committed offsets.
-   */
-  private Map<Integer, Long> awaitCommit(OffsetRanges all) throws InterruptedException {
-    sleeper.pollUntil(
-        sleeper.nanoTime() + COMMIT_TIMEOUT.toNanos(),
-        CatchUp.POLL_INTERVAL,
-        () -> all.isReachedBy(log.committed()));
-    return log.committed();
   }
 
   /**

@@ -2,15 +2,12 @@ package dev.hookline.status;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
-import dev.hookline.status.Observation.CompleteUntil;
-import dev.hookline.status.Observation.Measurement;
-import dev.hookline.status.Observation.Warning;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.List;
 
-/** Reads the results of the audits. */
+/**
+ * Reads what the audits have found. It needs no worker, so that a loss is shown also without one.
+ */
 final class AuditProbe {
 
   /**
@@ -40,46 +37,45 @@ final class AuditProbe {
           countIf(failed) AS failures,
           maxIf(lost, failed) AS lost_events,
           argMaxIf(audited_at, (started_at, audited_at), ok OR failed) AS audited,
-          ifNull(argMaxIf(complete_until, (started_at, complete_until), complete_until > never), never) AS complete,
           maxIf(started_at, ok AND after_gap) > maxIf(ended, ok AND NOT continuous AND since IS NULL) AS gap
       FROM v_audits
       """;
 
   private record Audits(
-      Instant now,
-      long results,
-      long failures,
-      long lostEvents,
-      Instant audited,
-      Instant complete,
-      boolean gap) {}
+      Instant now, long results, long failures, long lostEvents, Instant audited, boolean gap) {}
 
   private AuditProbe() {}
 
-  static List<Observation> read(ClickHouseClient clickHouse, boolean isLossExplained) {
+  static void read(ClickHouseClient clickHouse, Status status) {
+    StoredLosses losses = StoredLosses.read(clickHouse);
+    readResults(clickHouse, status, /* isLossExplained= */ losses.isOpen());
+    // Until a loss is repaired or accepted, the audit counts as failed.
+    if (losses.isOpen()) {
+      String title = losses.events() > 0 ? "Events are missing" : "ClickHouse has lost data";
+      status.faults.add(Completeness.bad(title, losses.message()));
+      status.set(Figure.AUDIT_OK, false);
+      if (losses.events() > 0) {
+        status.set(Figure.AUDIT_LOST, losses.events());
+      }
+    }
+  }
+
+  private static void readResults(
+      ClickHouseClient clickHouse, Status status, boolean isLossExplained) {
     Audits audits = clickHouse.one(Sql.of(AUDITS), Audits.class);
     if (audits.results() == 0) {
-      return List.of();
+      return;
     }
-    List<Observation> found = new ArrayList<>();
-    found.add(new Measurement(Figure.AUDIT_OK, audits.failures() == 0));
-    found.add(new Measurement(Figure.AUDIT_LOST, audits.lostEvents()));
-    found.add(new Measurement(Figure.AUDIT_GAP, audits.gap()));
+    status.set(Figure.AUDIT_OK, audits.failures() == 0);
+    status.set(Figure.AUDIT_LOST, audits.lostEvents());
+    status.set(Figure.AUDIT_GAP, audits.gap());
     // A time in the future comes from a wrong clock, so the true time is unknown.
     if (!audits.audited().isAfter(audits.now())) {
-      found.add(
-          new Measurement(
-              Figure.AUDIT_AGE_SECONDS, Duration.between(audits.audited(), audits.now())));
+      status.set(Figure.AUDIT_AGE_SECONDS, Duration.between(audits.audited(), audits.now()));
     }
-    if (audits.complete().isAfter(Instant.EPOCH) && !audits.complete().isAfter(audits.now())) {
-      found.add(new CompleteUntil(audits.complete()));
-      found.add(
-          new Measurement(
-              Figure.COMPLETE_AGE_SECONDS, Duration.between(audits.complete(), audits.now())));
-    }
+
     if (audits.lostEvents() > 0 && !isLossExplained) {
-      found.add(new Warning(Completeness.lostEvents(audits.lostEvents())));
+      status.warn(Completeness.lostEvents(audits.lostEvents()));
     }
-    return found;
   }
 }

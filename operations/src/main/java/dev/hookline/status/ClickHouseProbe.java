@@ -1,21 +1,11 @@
 package dev.hookline.status;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.hookline.application.Application;
-import dev.hookline.application.ApplicationProgress;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.ClickHouseException;
 import dev.hookline.clients.clickhouse.Sql;
-import dev.hookline.status.Observation.ComponentHealth;
-import dev.hookline.status.Observation.Concern;
-import dev.hookline.status.Observation.Fault;
-import dev.hookline.status.Observation.LostFiles;
-import dev.hookline.status.Observation.Measurement;
-import dev.hookline.status.Observation.Progress;
-import dev.hookline.status.Observation.RefusalWarning;
-import dev.hookline.status.Observation.Warning;
+import dev.hookline.tables.RefusedFiles;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -23,8 +13,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Reads the part of the status that comes from ClickHouse: row counts, free disk space, audit
- * results, and the progress of the application, such as the delivery metrics.
+ * Reads the part of the status that comes from ClickHouse: row counts, free disk space, and the
+ * faults that are recorded there, such as a failed audit.
  */
 final class ClickHouseProbe {
 
@@ -79,39 +69,28 @@ final class ClickHouseProbe {
   private ClickHouseProbe() {}
 
   /**
-   * Queries ClickHouse. If a query fails, returns the observations made so far, and reports
-   * ClickHouse as not up.
+   * Queries ClickHouse. If a query fails, it reports ClickHouse as not up. The gateways must have
+   * been probed.
    */
-  static List<Observation> read(
-      ClickHouseClient clickHouse, Application application, JsonNode gatewaySettings) {
-    List<Observation> found = new ArrayList<>();
-    found.add(new Progress(application.unknownProgress()));
+  static void read(ClickHouseClient clickHouse, Status status) {
     try {
-      found.addAll(figures(clickHouse));
-      RecoveryState.read(clickHouse).problem().map(Fault::new).ifPresent(found::add);
-      List<Observation> losses = LossProbe.read(clickHouse);
-      found.addAll(AuditProbe.read(clickHouse, /* isLossExplained= */ !losses.isEmpty()));
-      found.addAll(losses);
-      ApplicationProgress progress = application.progress(clickHouse);
-      found.add(new Progress(progress));
-      progress
-          .of(ApplicationProgress.ALL_ORGANISATIONS)
-          .warningsWithErrors()
-          .forEach(text -> found.add(new Warning(text)));
-      found.addAll(unauthorizedSources(clickHouse, gatewaySettings));
+      readFigures(clickHouse, status);
+      RecoveryState.read(clickHouse).problem().ifPresent(status.faults::add);
+      AuditProbe.read(clickHouse, status);
+      status.refusedFiles = RefusedFiles.read(clickHouse);
+      findUnauthorizedSources(clickHouse, status);
 
-      found.add(new ComponentHealth(Component.CLICKHOUSE, Health.UP));
+      status.set(Component.CLICKHOUSE, Health.UP);
     } catch (ClickHouseException e) {
       String problem = e.getMessage();
       // A missing marks file is reported with the generic code for C++ exceptions, so it can only
       // be recognized by the operating system's error text.
       if (e.isRejected() && problem.contains("No such file or directory")) {
-        found.add(new LostFiles());
+        status.hasLostFiles = true;
         problem = Completeness.LOST_FILES + " " + problem;
       }
-      found.add(new ComponentHealth(Component.CLICKHOUSE, healthAfter(e, problem)));
+      status.set(Component.CLICKHOUSE, healthAfter(e, problem));
     }
-    return found;
   }
 
   private static Health healthAfter(ClickHouseException failure, String problem) {
@@ -137,14 +116,12 @@ final class ClickHouseProbe {
 
   /**
    * Warns about sources that probably use a wrong secret: the gateway has answered at least three
-   * deliveries in a row with 401, and the last stored event is over an hour old. The result also
-   * has the number of such sources.
+   * deliveries in a row with 401, and the last stored event is over an hour old. It also counts
+   * them.
    */
-  private static List<Observation> unauthorizedSources(
-      ClickHouseClient clickHouse, JsonNode gatewaySettings) {
-    List<Observation> found = new ArrayList<>();
+  private static void findUnauthorizedSources(ClickHouseClient clickHouse, Status status) {
     Set<String> refused = new HashSet<>();
-    for (JsonNode entry : gatewaySettings.path("refusals")) {
+    for (JsonNode entry : status.gatewaySettings.path("refusals")) {
       if (entry.path("consecutive_401s").asLong() >= MIN_CONSECUTIVE_401S) {
         refused.add(entry.path("org").asText() + "/" + entry.path("source").asText());
       }
@@ -152,40 +129,35 @@ final class ClickHouseProbe {
     if (!refused.isEmpty()) {
       for (QuietSource quiet : clickHouse.list(Sql.of(QUIET_SOURCES), QuietSource.class)) {
         if (refused.contains(quiet.org() + "/" + quiet.source())) {
-          found.add(
-              new RefusalWarning(
-                  "%s/%s gets only 401, and its last event is from %s: see docs/operate/troubleshooting.md#refused-deliveries"
-                      .formatted(quiet.org(), quiet.source(), quiet.last())));
+          status.refusalWarnings.add(
+              "%s/%s gets only 401, and its last event is from %s: see docs/operate/troubleshooting.md#refused-deliveries"
+                  .formatted(quiet.org(), quiet.source(), quiet.last()));
         }
       }
     }
-    found.add(new Measurement(Figure.UNAUTHORIZED_SOURCES, found.size()));
-    return found;
+    status.set(Figure.UNAUTHORIZED_SOURCES, status.refusalWarnings.size());
   }
 
-  private static List<Observation> figures(ClickHouseClient clickHouse) {
-    List<Observation> found = new ArrayList<>();
+  private static void readFigures(ClickHouseClient clickHouse, Status status) {
     Stored stored = clickHouse.one(Sql.of(STORED), Stored.class);
-    found.add(new Measurement(Figure.ROWS, stored.rows()));
-    found.add(new Measurement(Figure.REJECTED, stored.rejects() - stored.conflicts()));
-    found.add(new Measurement(Figure.CONFLICTS, stored.conflicts()));
-    found.add(new Measurement(Figure.MISSING, stored.missing()));
-    found.add(new Measurement(Figure.TOO_LARGE, stored.tooLarge()));
-    found.add(new Measurement(Figure.FUTURE_EVENTS, stored.futureEvents()));
-    found.add(new Measurement(Figure.DISK_FREE_BYTES, stored.diskFree()));
-    found.add(new Measurement(Figure.DISK_SIZE_BYTES, stored.diskSize()));
+    status.set(Figure.ROWS, stored.rows());
+    status.set(Figure.REJECTED, stored.rejects() - stored.conflicts());
+    status.set(Figure.CONFLICTS, stored.conflicts());
+    status.set(Figure.MISSING, stored.missing());
+    status.set(Figure.TOO_LARGE, stored.tooLarge());
+    status.set(Figure.FUTURE_EVENTS, stored.futureEvents());
+    status.set(Figure.DISK_FREE_BYTES, stored.diskFree());
+    status.set(Figure.DISK_SIZE_BYTES, stored.diskSize());
     if (!stored.conflictingSources().isEmpty()) {
-      found.add(
-          new Concern(
-              Completeness.warning(
-                  "Events may be missing",
-                  "Different events of %s have the same id, and only the first counts, so the description's 'id' may not be unique. Correct it, run 'hookline connect custom' again, and then 'hookline rejects replay --reason identity_conflict'. If they are only retries, use 'rejects drop' instead."
-                      .formatted(String.join(", ", stored.conflictingSources())))));
+      status.concerns.add(
+          Completeness.warning(
+              "Events may be missing",
+              "Different events of %s have the same id, and only the first counts, so the description's 'id' may not be unique. Correct it, run 'hookline connect custom' again, and then 'hookline rejects replay --reason identity_conflict'. If they are only retries, use 'rejects drop' instead."
+                  .formatted(String.join(", ", stored.conflictingSources()))));
     }
     if (stored.rows() > 0) {
-      found.add(new Measurement(Figure.NEWEST_EVENT_AGE_SECONDS, stored.age()));
+      status.set(Figure.NEWEST_EVENT_AGE_SECONDS, stored.age());
     }
-    fullDisk(stored.diskFree(), stored.diskSize()).map(Warning::new).ifPresent(found::add);
-    return found;
+    fullDisk(stored.diskFree(), stored.diskSize()).ifPresent(status::warn);
   }
 }

@@ -6,7 +6,6 @@ import dev.hookline.clients.Numbers;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.ClickHouseException;
 import dev.hookline.clients.clickhouse.Sql;
-import dev.hookline.status.Observation.Concern;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
@@ -52,10 +51,10 @@ final class ClockProbe {
   private ClockProbe() {}
 
   /**
-   * Reads the clocks of the gateways, the JobManager, ClickHouse and the worker, and returns a
-   * concern for each wrong one. Components that are down are skipped.
+   * Reads the clocks of the gateways, the JobManager, ClickHouse and the worker, and adds a concern
+   * for each wrong one. Components that are down are skipped.
    */
-  static List<Concern> check(
+  static void check(
       Status status,
       List<GatewayReading> gateways,
       URI flink,
@@ -80,7 +79,7 @@ final class ClockProbe {
       read("the worker", /* isGateway= */ false, () -> dateHeader(worker.get()))
           .ifPresent(clocks::add);
     }
-    return compare(clocks).stream().map(Concern::new).toList();
+    status.concerns.addAll(compare(clocks));
   }
 
   private static Optional<ClockReading> read(String host, boolean isGateway, TimeRequest request) {

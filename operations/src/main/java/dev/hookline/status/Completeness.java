@@ -9,17 +9,16 @@ import static dev.hookline.status.Component.OUTBOX;
 import static dev.hookline.status.Component.WORKER;
 
 import com.fasterxml.jackson.annotation.JsonValue;
-import dev.hookline.application.ApplicationProgress;
 import dev.hookline.clients.Numbers;
 import dev.hookline.contract.RecordLoss;
-import dev.hookline.status.Observation.CompleteUntil;
-import dev.hookline.status.Observation.Concern;
-import dev.hookline.status.Observation.Delay;
-import dev.hookline.status.Observation.Fault;
-import dev.hookline.status.Observation.LostFiles;
-import dev.hookline.status.Observation.UnknownDelay;
+import dev.hookline.tables.TableState;
+import dev.hookline.watermark.Stage;
+import dev.hookline.watermark.Stage.Kind;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -60,19 +59,10 @@ public record Completeness(Level level, String title, String reason, @Nullable S
       "Files of its tables are missing. Restart ClickHouse: locally with 'hookline down' and"
           + " 'hookline up --detach'. Then run 'hookline recover', with '--backup latest' if there is a backup.";
 
-  private static final double STARTUP_SECONDS = 30;
-
-  /**
-   * How far the audits may fall behind before {@code hookline status} warns. This is twice the
-   * largest allowed value of the worker's {@code audit.interval} setting.
-   */
-  private static final double MAX_COMPLETE_AGE_SECONDS = 1_200;
-
-  /**
-   * The largest Kafka consumer lag that still counts as up to date. The job reads this many records
-   * in about a second.
-   */
-  private static final double MAX_LAG_RECORDS = 1_000;
+  private static final String UNFIT =
+      "Some values do not fit the type of their column, so they are NULL and sums leave them out: %s. Change the type and run 'hookline migrate', or see docs/read/typed-tables.md#values-that-do-not-fit.";
+  private static final String UNREADABLE =
+      ": some payloads could not be read (over 1 MiB, expired, erased, malformed, or with an array of over 10,000 elements), so their rows lack values. The Pipeline page counts them.";
 
   private static final String UNKNOWN = "Status unknown";
 
@@ -90,13 +80,13 @@ public record Completeness(Level level, String title, String reason, @Nullable S
 
   /** Judges from the probes' results whether the data of all organisations is complete. */
   public static Completeness of(Status status) {
-    return of(status, ApplicationProgress.ALL_ORGANISATIONS);
+    return of(status, Stage.ALL_ORGANISATIONS);
   }
 
   /**
    * Judges from the probes' results whether one organisation's data is complete. The level is
-   * {@code GOOD} only if an audit has passed and the pipeline is working now. Stale metrics of
-   * other organisations are ignored.
+   * {@code GOOD} only if an audit has passed and the pipeline is working now. It is a pure function
+   * of the components' health, the recorded faults and the stages that apply to the organisation.
    */
   public static Completeness of(Status status, String org) {
     Completeness cause = evaluate(status, org);
@@ -118,7 +108,7 @@ public record Completeness(Level level, String title, String reason, @Nullable S
   }
 
   private static Completeness evaluate(Status status, String org) {
-    if (status.last(LostFiles.class).isPresent()) {
+    if (status.hasLostFiles) {
       return bad("ClickHouse has lost data", LOST_FILES);
     }
     if (status.isUnknown(CLICKHOUSE)) {
@@ -129,9 +119,8 @@ public record Completeness(Level level, String title, String reason, @Nullable S
           "ClickHouse is down",
           "Accepted events wait in Kafka, and are counted when ClickHouse is back.");
     }
-    Optional<Fault> fault = status.all(Fault.class).findFirst();
-    if (fault.isPresent()) {
-      return fault.get().verdict();
+    if (!status.faults.isEmpty()) {
+      return status.faults.get(0);
     }
     Health job = status.components().getOrDefault(JOB, Health.UP);
     Optional<RecordLoss> loss = RecordLoss.findIn(job.problem());
@@ -178,17 +167,19 @@ public record Completeness(Level level, String title, String reason, @Nullable S
           "The gateway accepts no webhooks. GitHub does not retry: redeliver them within 3 days.");
     }
     Optional<Completeness> concern =
-        status
-            .all(Concern.class)
-            .map(Concern::verdict)
+        status.concerns.stream()
             .reduce(
                 (earlier, later) -> earlier.level().compareTo(later.level()) > 0 ? earlier : later);
     if (concern.isPresent() && concern.get().level() == Level.BAD) {
       return concern.get();
     }
-    ApplicationProgress.Organisation application = status.application().of(org);
-    if (application.failure().isPresent()) {
-      return bad("Some metrics are stale", application.failure().get().reason());
+    List<String> brokenTables = brokenTables(status);
+    if (!brokenTables.isEmpty()) {
+      return bad("A table is broken", String.join(" ", brokenTables));
+    }
+    Optional<String> stale = first(status.stages(Kind.APPLICATION, org).map(Stage::failure));
+    if (stale.isPresent()) {
+      return bad("Some metrics are stale", stale.get());
     }
     if (status.isUnknown(GATEWAY) || status.isUnknown(ADMIN)) {
       return unknown("The gateway");
@@ -196,13 +187,65 @@ public record Completeness(Level level, String title, String reason, @Nullable S
     if (status.isUnknown(JOB)) {
       return unknown("Flink's JobManager");
     }
-    Health worker = status.components().getOrDefault(WORKER, Health.UP);
-    return lagReason(status)
-        .or(worker.state() == Health.State.DOWN ? application::lagWithoutWorker : application::lag)
-        .map(reason -> warning("Data is behind", reason))
-        .or(() -> concern)
-        .or(() -> status.last(UnknownDelay.class).map(delay -> warning(UNKNOWN, delay.reason())))
-        .orElseGet(() -> byAudit(status, org));
+    Optional<Completeness> behind =
+        lagReason(status, org).map(reason -> warning("Data is behind", reason));
+    if (status.watermark.isEmpty()) {
+      return behind.orElse(
+          warning(
+              UNKNOWN,
+              status.components().containsKey(WORKER)
+                  ? "The worker does not respond, and only it knows whether the data is complete. Start it, or check its log."
+                  : "No worker is configured, and only the worker knows whether the data is complete. Set 'worker' in the settings."));
+    }
+    return behind.or(() -> concern).orElseGet(() -> byAudit(status, org));
+  }
+
+  /** Returns a message for each refused file, and for each table that cannot be completed. */
+  static List<String> brokenTables(Status status) {
+    Stream<String> failures =
+        status
+            .stages(Kind.TABLE, Stage.ALL_ORGANISATIONS)
+            .map(Stage::failure)
+            .filter(text -> !text.isEmpty());
+    return Stream.concat(status.refusedFiles.stream(), failures).distinct().toList();
+  }
+
+  /** Returns a line for each problem of the users' tables. */
+  static List<String> tableProblems(Status status) {
+    List<String> problems = new ArrayList<>(brokenTables(status));
+    status
+        .stages(Kind.TABLE, Stage.ALL_ORGANISATIONS)
+        .map(Stage::lag)
+        .filter(text -> !text.isEmpty())
+        .distinct()
+        .forEach(problems::add);
+    tables(status)
+        .filter(table -> table.missing().hasUnreadablePayloads())
+        .forEach(table -> problems.add(table.name() + UNREADABLE));
+    unfitValues(status).ifPresent(problems::add);
+    return problems;
+  }
+
+  private static Optional<String> unfitValues(Status status) {
+    List<String> columns = new ArrayList<>();
+    tables(status)
+        .forEach(
+            table ->
+                table
+                    .missing()
+                    .unfitColumns()
+                    .forEach(column -> columns.add(table.name() + "." + column)));
+    return columns.isEmpty()
+        ? Optional.empty()
+        : Optional.of(UNFIT.formatted(String.join(", ", columns)));
+  }
+
+  private static Stream<TableState> tables(Status status) {
+    return status.watermark.stream().flatMap(watermark -> watermark.tables().stream());
+  }
+
+  private static Optional<String> first(Stream<String> texts) {
+    return texts.filter(text -> !text.isEmpty()).findFirst();
   }
 
   static String lostEvents(long count) {
@@ -217,32 +260,25 @@ public record Completeness(Level level, String title, String reason, @Nullable S
         + " Insert each block as its .txt file says, then delete its files.";
   }
 
-  private static Optional<String> lagReason(Status status) {
+  private static Optional<String> lagReason(Status status, String org) {
     boolean hasOutbox = status.components().containsKey(OUTBOX);
     if (hasOutbox && (!status.isUp(KAFKA) || count(status, Figure.OUTBOX_EVENTS) > 0)) {
       return Optional.of(
           "Accepted events wait in the outbox, and are counted when Kafka has them.");
     }
-    if (hasOutbox && !status.figures().containsKey(Figure.OUTBOX_EVENTS)) {
-      return Optional.of(
-          "The worker does not report the outbox, so accepted events may wait there.");
-    }
+
     if (!status.isUp(JOB)
         || age(status, Figure.CHECKPOINT_AGE_SECONDS) >= JobProbe.MAX_CHECKPOINT_AGE_SECONDS) {
       return Optional.of(
           "The job is not writing. Accepted events wait in Kafka, and are counted when it is back.");
     }
-    Optional<String> delay = status.last(Delay.class).map(Delay::reason);
-    if (delay.isPresent()) {
-      return delay;
-    }
-    if (count(status, Figure.LAG_RECORDS) > MAX_LAG_RECORDS) {
-      return Optional.of(status.text(Figure.LAG_RECORDS) + " accepted events are not counted yet.");
-    }
-    // Flink's lag leaves out records that are fetched and not yet written.
-    if (age(status, Figure.RUNNING_SECONDS)
-        < Math.min(STARTUP_SECONDS, age(status, Figure.AUDIT_AGE_SECONDS))) {
-      return Optional.of("The job has just started, and may still be catching up.");
+    Optional<String> lag =
+        first(
+            status.stages(org).stream()
+                .filter(stage -> stage.kind() != Kind.AUDIT)
+                .map(Stage::lag));
+    if (lag.isPresent()) {
+      return lag;
     }
     if (count(status, Figure.MISSING) > 0) {
       return Optional.of(
@@ -254,11 +290,9 @@ public record Completeness(Level level, String title, String reason, @Nullable S
   }
 
   private static Completeness byAudit(Status status, String org) {
-    if (age(status, Figure.COMPLETE_AGE_SECONDS) > MAX_COMPLETE_AGE_SECONDS) {
-      return warning(
-          "No recent audit",
-          "The job is up to date, but the newest events are not audited."
-              + " Check the worker's task 'audit' with 'hookline status', or run 'hookline audit'.");
+    Stage audit = status.stages(Kind.AUDIT, org).findFirst().orElseThrow();
+    if (!audit.lag().isEmpty()) {
+      return warning("No recent audit", audit.lag());
     }
     if (count(status, Figure.AUDIT_GAP) > 0) {
       return warning(
@@ -267,23 +301,22 @@ public record Completeness(Level level, String title, String reason, @Nullable S
               + " If ClickHouse or Kafka was restored or replaced, run 'hookline recover'."
               + " Otherwise run 'hookline audit', which accepts the gap if it passes.");
     }
-    Optional<Observation.UnfitValues> unfit = status.last(Observation.UnfitValues.class);
+    Optional<String> unfit = unfitValues(status);
     if (unfit.isPresent()) {
-      return warning("Values do not fit a table", unfit.get().text());
+      return warning("Values do not fit a table", unfit.get());
     }
-    Instant time = status.last(CompleteUntil.class).map(CompleteUntil::time).orElse(Instant.EPOCH);
-    String until = time.truncatedTo(ChronoUnit.SECONDS).toString();
+    String until = audit.completeUntil().truncatedTo(ChronoUnit.SECONDS).toString();
     String reason =
         "The audits found no event lost or counted twice until %s, and the job is up to date."
             .formatted(until);
-    reason += status.application().of(org).summary().map(sentence -> " " + sentence).orElse("");
     reason +=
-        status
-            .last(Observation.OldestRefresh.class)
+        tables(status)
+            .filter(TableState::hasSchedule)
+            .min(Comparator.comparingLong(TableState::due))
             .map(
                 oldest ->
                     " Derived tables are as old as their last refresh; the oldest is %s, from %s."
-                        .formatted(oldest.table(), oldest.time()))
+                        .formatted(oldest.name(), Instant.ofEpochMilli(oldest.due())))
             .orElse("");
     String exceptions = "";
     if (count(status, Figure.REJECTED) > 0) {

@@ -3,15 +3,8 @@ package dev.hookline.status;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.contract.GatewaySeries;
-import dev.hookline.status.Observation.ComponentHealth;
-import dev.hookline.status.Observation.Concern;
-import dev.hookline.status.Observation.Fault;
-import dev.hookline.status.Observation.GatewaySettings;
-import dev.hookline.status.Observation.Measurement;
-import dev.hookline.status.Observation.Warning;
 import java.net.URI;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
@@ -42,34 +35,32 @@ final class GatewayProbe {
     this.expectedTopic = expectedTopic;
   }
 
-  List<Observation> read() {
-    List<Observation> found = new ArrayList<>();
+  void read(Status status) {
     Map<Component, Health> stores = new EnumMap<>(Component.class);
     Health best =
         gateways.stream()
             .map(GatewayReading::ready)
             .min(Comparator.comparing(Health::state))
             .orElseThrow();
-    found.add(new ComponentHealth(Component.ADMIN, best));
+    status.set(Component.ADMIN, best);
     // Any response, such as 404, shows that the port is open.
     Health open = port.map(address -> Health.ofHttp(address, "/")).orElse(best);
-    found.add(new ComponentHealth(Component.GATEWAY, open.responds() ? Health.UP : open));
+    status.set(Component.GATEWAY, open.responds() ? Health.UP : open);
     for (GatewayReading gateway : gateways) {
       if (best.isUp() && !gateway.ready().isUp()) {
-        found.add(new Concern(notReady(gateway)));
+        status.concerns.add(notReady(gateway));
       } else if (!gateway.metrics().isEmpty()) {
         stores(gateway)
             .forEach((store, health) -> stores.merge(store, health, GatewayProbe::worse));
       }
-      found.addAll(settingsProblems(gateway));
-      found.addAll(failures(gateway));
+      checkSettings(gateway, status);
+      checkFailures(gateway, status);
     }
-    stores.forEach((store, health) -> found.add(new ComponentHealth(store, health)));
-    total(Figure.ACCEPTED, GatewaySeries.ACCEPTED).ifPresent(found::add);
-    total(Figure.DUPLICATES, GatewaySeries.DUPLICATES).ifPresent(found::add);
-    total(Figure.REFUSED, GatewaySeries.REFUSED).ifPresent(found::add);
-    mergeSettings().map(GatewaySettings::new).ifPresent(found::add);
-    return found;
+    stores.forEach((store, health) -> status.set(store, health));
+    sum(GatewaySeries.ACCEPTED).ifPresent(count -> status.set(Figure.ACCEPTED, count));
+    sum(GatewaySeries.DUPLICATES).ifPresent(count -> status.set(Figure.DUPLICATES, count));
+    sum(GatewaySeries.REFUSED).ifPresent(count -> status.set(Figure.REFUSED, count));
+    mergeSettings().ifPresent(settings -> status.gatewaySettings = settings);
   }
 
   private String name(GatewayReading gateway) {
@@ -95,7 +86,7 @@ final class GatewayProbe {
   /**
    * Sums a counter over the gateways that have responded. Returns empty if any of them lacks it.
    */
-  private Optional<Measurement> total(Figure figure, GatewaySeries counter) {
+  private Optional<Double> sum(GatewaySeries counter) {
     List<Optional<Double>> counts =
         gateways.stream()
             .map(GatewayReading::metrics)
@@ -104,7 +95,7 @@ final class GatewayProbe {
             .toList();
     return counts.isEmpty() || counts.contains(Optional.empty())
         ? Optional.empty()
-        : Optional.of(new Measurement(figure, counts.stream().mapToDouble(Optional::get).sum()));
+        : Optional.of(counts.stream().mapToDouble(Optional::get).sum());
   }
 
   /**
@@ -137,82 +128,69 @@ final class GatewayProbe {
   }
 
   /**
-   * Returns a concern if the gateway has recently answered deliveries with 503, and another if a
-   * Kafka broker refuses its events because their clocks differ. The gateway can still report
-   * itself as ready in both cases.
+   * Adds a concern if the gateway has recently answered deliveries with 503, and another if a Kafka
+   * broker refuses its events because their clocks differ. The gateway can still report itself as
+   * ready in both cases.
    */
-  private List<Observation> failures(GatewayReading gateway) {
-    List<Observation> found = new ArrayList<>();
+  private void checkFailures(GatewayReading gateway, Status status) {
     JsonNode failing = gateway.settings().path("failing");
     if (failing.isObject()) {
-      found.add(
-          new Concern(
-              Completeness.bad(
-                  "Deliveries are refused",
-                  "In the last minute, %s has answered %d of %d signed deliveries with 503. GitHub does not retry: redeliver them within 3 days. The last error: %s"
-                      .formatted(
-                          name(gateway),
-                          failing.path("failed").asLong(),
-                          failing.path("deliveries").asLong(),
-                          failing.path("cause").asText()))));
+      status.concerns.add(
+          Completeness.bad(
+              "Deliveries are refused",
+              "In the last minute, %s has answered %d of %d signed deliveries with 503. GitHub does not retry: redeliver them within 3 days. The last error: %s"
+                  .formatted(
+                      name(gateway),
+                      failing.path("failed").asLong(),
+                      failing.path("deliveries").asLong(),
+                      failing.path("cause").asText())));
     }
     if (gateway.settings().hasNonNull("clock_error")) {
-      found.add(
-          new Concern(
-              Completeness.bad(
-                  "A clock is wrong",
-                  "A broker refuses the events of %s because their clocks differ. Synchronize all hosts with NTP. The error: %s"
-                      .formatted(name(gateway), gateway.settings().get("clock_error").asText()))));
+      status.concerns.add(
+          Completeness.bad(
+              "A clock is wrong",
+              "A broker refuses the events of %s because their clocks differ. Synchronize all hosts with NTP. The error: %s"
+                  .formatted(name(gateway), gateway.settings().get("clock_error").asText())));
     }
-    return found;
   }
 
-  private List<Observation> settingsProblems(GatewayReading gateway) {
-    List<Observation> found = new ArrayList<>();
+  private void checkSettings(GatewayReading gateway, Status status) {
     String name = name(gateway);
     if (gateway.error().isPresent()) {
-      found.add(
-          new Concern(
-              Completeness.warning(
-                  "Status unknown",
-                  "It is unknown whether %s refuses deliveries, because its metrics and settings cannot be read: %s."
-                      .formatted(name, gateway.error().get()))));
+      status.concerns.add(
+          Completeness.warning(
+              "Status unknown",
+              "It is unknown whether %s refuses deliveries, because its metrics and settings cannot be read: %s."
+                  .formatted(name, gateway.error().get())));
     }
     JsonNode settings = gateway.settings();
     String topic = settings.path("topic").asText();
     // An error response, such as for a wrong token, names no topic.
     if (!topic.isEmpty() && expectedTopic.isPresent() && !expectedTopic.get().equals(topic)) {
-      found.add(
-          new Fault(
-              Completeness.bad(
-                  "The gateway writes to another topic",
-                  "The gateway at %s writes to the topic %s instead of %s, so its events may not be counted. Set the same kafka.prefix for gateway, job, worker and commands."
-                      .formatted(gateway.address(), topic, expectedTopic.get()))));
+      status.faults.add(
+          Completeness.bad(
+              "The gateway writes to another topic",
+              "The gateway at %s writes to the topic %s instead of %s, so its events may not be counted. Set the same kafka.prefix for gateway, job, worker and commands."
+                  .formatted(gateway.address(), topic, expectedTopic.get())));
     }
     if (settings.hasNonNull("rejected")) {
-      found.add(
-          new Warning(
-              "%s rejects its new settings and keeps those of %s: %s"
-                  .formatted(
-                      name,
-                      settings.path("loaded_at").asText(),
-                      settings.get("rejected").asText())));
+      status.warn(
+          "%s rejects its new settings and keeps those of %s: %s"
+              .formatted(
+                  name, settings.path("loaded_at").asText(), settings.get("rejected").asText()));
     }
     for (JsonNode offer : settings.path("offered_secrets")) {
-      found.add(
-          new Warning(
-              "%s/%s was offered the secret %s at %s. Anybody could have sent it, so first enter it at the sender. If the sender accepts it, store it with 'hookline connect … --secret'"
-                  .formatted(
-                      offer.path("org").asText(),
-                      offer.path("source").asText(),
-                      offer.path("value").asText(),
-                      offer.path("received_at").asText())));
+      status.warn(
+          "%s/%s was offered the secret %s at %s. Anybody could have sent it, so first enter it at the sender. If the sender accepts it, store it with 'hookline connect … --secret'"
+              .formatted(
+                  offer.path("org").asText(),
+                  offer.path("source").asText(),
+                  offer.path("value").asText(),
+                  offer.path("received_at").asText()));
     }
     for (JsonNode section : settings.path("needs_restart")) {
-      found.add(
-          new Warning("restart %s to apply the change of '%s'".formatted(name, section.asText())));
+      status.warn("restart %s to apply the change of '%s'".formatted(name, section.asText()));
     }
-    return found;
   }
 
   /**

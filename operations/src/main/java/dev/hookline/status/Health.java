@@ -10,7 +10,6 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -127,16 +126,6 @@ public record Health(State state, String problem) {
 
   static Http.Response get(URI server, String path) throws IOException {
     return Http.get(URI.create(server + path), TIMEOUT);
-  }
-
-  /** Returns the body of a GET, or empty unless the server responds with 200. */
-  static Optional<String> body(URI server, String path) {
-    try {
-      Http.Response response = get(server, path);
-      return response.status() == 200 ? Optional.of(response.body()) : Optional.empty();
-    } catch (IOException e) {
-      return Optional.empty();
-    }
   }
 
   private static String rootCause(Throwable failure) {

@@ -2,15 +2,8 @@ package dev.hookline.status;
 
 import dev.hookline.clients.flink.FlinkClient;
 import dev.hookline.clients.flink.FlinkClient.SubtaskMetric;
-import dev.hookline.status.Observation.ComponentHealth;
-import dev.hookline.status.Observation.JobState;
-import dev.hookline.status.Observation.LostFiles;
-import dev.hookline.status.Observation.Measurement;
-import dev.hookline.status.Observation.ViewWarning;
-import dev.hookline.status.Observation.Warning;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -59,23 +52,21 @@ final class SinkProbe {
    * materialized views may count wrongly. {@code status} must already contain the results of {@link
    * ClickHouseProbe}.
    */
-  List<Observation> read(Status status) {
+  void read(Status status) {
     List<SubtaskMetric> metrics =
         flink.sinkMetrics(Set.of(RETRYING, SKIPPED, INEXACT_VIEWS)).value().orElse(List.of());
-    List<Observation> found = new ArrayList<>(skipped(metrics));
+    countSkipped(metrics, status);
     metrics.stream()
         .filter(metric -> metric.name().equals(INEXACT_VIEWS))
         .flatMap(metric -> metric.value().lines())
-        .forEach(view -> found.add(new ViewWarning(INEXACT_VIEW.formatted(view))));
-    if (status.last(LostFiles.class).isPresent()) {
+        .forEach(view -> status.viewWarnings.add(INEXACT_VIEW.formatted(view)));
+    if (status.hasLostFiles) {
       // Override the sink's error, which would suggest skipping the block.
-      found.add(
-          new ComponentHealth(
-              Component.JOB, Health.notReady("ClickHouse must be recovered first")));
-      return found;
+      status.set(Component.JOB, Health.notReady("ClickHouse must be recovered first"));
+      return;
     }
     if (!status.responds(Component.CLICKHOUSE)) {
-      return found; // no block can be written, and the status already says why
+      return; // no block can be written, and the status already says why
     }
     Instant checkpoint =
         flink
@@ -84,12 +75,12 @@ final class SinkProbe {
             .map(FlinkClient.CompletedCheckpoint::completedAt)
             .orElse(Instant.EPOCH);
     Optional<Block> block = retriedBlock(metrics, checkpoint).or(() -> failedBlock(checkpoint));
-    found.add(new Measurement(Figure.JOB_BLOCKED, block.isPresent()));
+    status.set(Figure.JOB_BLOCKED, block.isPresent());
     if (block.isPresent()) {
-      found.add(new JobState("BLOCKED", block.get().taskManager()));
-      found.add(new ComponentHealth(Component.JOB, Health.notReady(block.get().description())));
+      status.jobState = "BLOCKED";
+      status.blockedTaskManager = block.get().taskManager();
+      status.set(Component.JOB, Health.notReady(block.get().description()));
     }
-    return found;
   }
 
   private Optional<Block> retriedBlock(List<SubtaskMetric> metrics, Instant checkpoint) {
@@ -119,23 +110,20 @@ final class SinkProbe {
    * rather than the sum, because they all count the files in the sink's {@code
    * rejectedBlocksDirectory}.
    */
-  private static List<Observation> skipped(List<SubtaskMetric> metrics) {
-    List<Observation> found = new ArrayList<>();
+  private static void countSkipped(List<SubtaskMetric> metrics, Status status) {
     Map<String, Long> bySink = new HashMap<>();
     metrics.stream()
         .filter(metric -> metric.name().equals(SKIPPED))
         .forEach(metric -> bySink.merge(metric.group(), Long.valueOf(metric.value()), Math::max));
     long skipped = bySink.values().stream().mapToLong(count -> Math.max(0, count)).sum();
     if (skipped > 0) {
-      found.add(new Warning(Completeness.skippedBlocks(skipped)));
+      status.warn(Completeness.skippedBlocks(skipped));
     }
     if (bySink.containsValue(-1L)) {
-      found.add(
-          new Warning("the job cannot list the skipped blocks in its rejectedBlocksDirectory"));
+      status.warn("the job cannot list the skipped blocks in its rejectedBlocksDirectory");
     }
     if (!bySink.isEmpty()) {
-      found.add(new Measurement(Figure.SKIPPED_BLOCKS, skipped));
+      status.set(Figure.SKIPPED_BLOCKS, skipped);
     }
-    return found;
   }
 }

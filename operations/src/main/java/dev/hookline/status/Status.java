@@ -2,19 +2,14 @@ package dev.hookline.status;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import dev.hookline.application.ApplicationProgress;
 import dev.hookline.clients.Numbers;
-import dev.hookline.status.Observation.ComponentHealth;
-import dev.hookline.status.Observation.GatewaySettings;
-import dev.hookline.status.Observation.JobState;
-import dev.hookline.status.Observation.Measurement;
-import dev.hookline.status.Observation.Progress;
-import dev.hookline.status.Observation.RefusalWarning;
-import dev.hookline.status.Observation.ViewWarning;
-import dev.hookline.status.Observation.WorkerTasks;
+import dev.hookline.tables.RefusedFiles;
+import dev.hookline.watermark.Stage;
+import dev.hookline.watermark.Watermark;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -26,32 +21,77 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** The state of an installation at one moment. Immutable; {@link StatusReader} reads it. */
+/**
+ * The state of an installation at one moment. The probes of {@link StatusReader} fill it in, and
+ * {@link Completeness#of(Status)} judges it. Not thread-safe while it is being filled.
+ */
 public final class Status {
+  private static final int MAX_NAMED_ORGANISATIONS = 5;
 
-  private static final JsonNode MISSING = MissingNode.getInstance();
-
-  private final List<Observation> observations;
   private final Map<Component, Health> components = new EnumMap<>(Component.class);
   private final Map<Figure, Double> figures = new EnumMap<>(Figure.class);
 
-  Status(List<? extends Observation> observations) {
-    this.observations = List.copyOf(observations);
-    all(ComponentHealth.class).forEach(found -> components.put(found.component(), found.health()));
-    all(Measurement.class).forEach(found -> figures.put(found.figure(), found.value()));
+  /** Reasons why events are missing although every component may be up. The first one counts. */
+  final List<Completeness> faults = new ArrayList<>();
+
+  /** Problems that rank below a fault. The most severe one counts, and of those the last. */
+  final List<Completeness> concerns = new ArrayList<>();
+
+  private final List<String> warnings = new ArrayList<>();
+  final List<String> refusalWarnings = new ArrayList<>();
+  final List<String> viewWarnings = new ArrayList<>();
+
+  /** Whether data files of ClickHouse's tables are missing. */
+  boolean hasLostFiles;
+
+  /** See {@link RefusedFiles#read}. */
+  List<String> refusedFiles = List.of();
+
+  String jobState = "unknown";
+  String blockedTaskManager = "";
+  JsonNode gatewaySettings = MissingNode.getInstance();
+  JsonNode workerTasks = MissingNode.getInstance();
+
+  /** Empty if the worker has not reported it. */
+  Optional<Watermark> watermark = Optional.empty();
+
+  /** Sets a component's health. */
+  public void set(Component component, Health health) {
+    components.put(component, health);
   }
 
-  /** Returns a copy of this status with the given observations appended. */
-  public Status with(List<? extends Observation> more) {
-    return new Status(Stream.concat(observations.stream(), more.stream()).toList());
+  /** Sets the value of a figure. */
+  public void set(Figure figure, double value) {
+    figures.put(figure, value);
   }
 
-  <T extends Observation> Stream<T> all(Class<T> kind) {
-    return observations.stream().filter(kind::isInstance).map(kind::cast);
+  void set(Figure figure, long count) {
+    set(figure, (double) count);
   }
 
-  <T extends Observation> Optional<T> last(Class<T> kind) {
-    return all(kind).reduce((earlier, later) -> later);
+  void set(Figure figure, boolean isTrue) {
+    set(figure, isTrue ? 1 : 0);
+  }
+
+  void set(Figure figure, Duration duration) {
+    set(figure, Math.max(0, duration.toMillis()) / 1000.0);
+  }
+
+  /** Adds a problem that does not change the {@link Completeness}. */
+  public void warn(String warning) {
+    warnings.add(warning);
+  }
+
+  /**
+   * Returns the stages as {@link Watermark#stagesOf} does; none if the worker has not responded.
+   */
+  public List<Stage> stages(String org) {
+    return watermark.map(known -> known.stagesOf(org)).orElse(List.of());
+  }
+
+  /** Like {@link #stages(String)}, for one kind of stage. */
+  public Stream<Stage> stages(Stage.Kind kind, String org) {
+    return stages(org).stream().filter(stage -> stage.kind() == kind);
   }
 
   /** Returns each component's health. A component is missing if nothing is known about it. */
@@ -68,12 +108,19 @@ public final class Status {
   }
 
   /**
-   * Returns the measured values of the pipeline and of the application (such as the delivery
-   * metrics), sorted by name.
+   * Returns the figures, and the age of each stage of the application, such as {@code
+   * facts_age_seconds}, sorted by name.
    */
   public Map<String, Double> figuresByLabel() {
     Map<String, Double> all = new TreeMap<>();
-    all.putAll(application().figures());
+    stages(Stage.Kind.APPLICATION, Stage.ALL_ORGANISATIONS)
+        .filter(Stage::hasTime)
+        .forEach(
+            stage ->
+                all.merge(
+                    stage.name() + "_age_seconds",
+                    (double) watermark.orElseThrow().ageOf(stage).toSeconds(),
+                    Math::max));
     figures.forEach((figure, value) -> all.put(figure.label(), value));
     return all;
   }
@@ -103,7 +150,7 @@ public final class Status {
    * block, or {@code unknown}.
    */
   public String jobState() {
-    return last(JobState.class).map(JobState::name).orElse("unknown");
+    return jobState;
   }
 
   /**
@@ -111,15 +158,26 @@ public final class Status {
    * string.
    */
   public String blockedTaskManager() {
-    return last(JobState.class).map(JobState::blockedTaskManager).orElse("");
+    return blockedTaskManager;
   }
 
   /**
-   * Returns how far the application, such as the delivery metrics, has processed the rows that the
-   * job has written.
+   * Returns a line for each organisation for which a stage of the application, such as the facts,
+   * lags or has failed. There are at most five lines of either kind.
+   *
+   * @param withErrors whether to include the error messages, which may contain personal data
    */
-  public ApplicationProgress application() {
-    return last(Progress.class).map(Progress::progress).orElse(ApplicationProgress.NONE);
+  public List<String> staleDataWarnings(String org, boolean withErrors) {
+    List<Stage> stages =
+        stages(Stage.Kind.APPLICATION, org).filter(stage -> !stage.org().isEmpty()).toList();
+    return Stream.concat(
+            firstLines(stages.stream().map(Stage::lag)),
+            firstLines(stages.stream().map(withErrors ? Stage::error : Stage::failure)))
+        .toList();
+  }
+
+  private static Stream<String> firstLines(Stream<String> lines) {
+    return lines.filter(line -> !line.isEmpty()).limit(MAX_NAMED_ORGANISATIONS);
   }
 
   /**
@@ -127,7 +185,7 @@ public final class Status {
    * all gateways. Returns Jackson's {@code MissingNode} if no gateway has responded.
    */
   public JsonNode gatewaySettings() {
-    return last(GatewaySettings.class).map(GatewaySettings::json).orElse(MISSING).deepCopy();
+    return gatewaySettings.deepCopy();
   }
 
   /**
@@ -135,7 +193,7 @@ public final class Status {
    * detail}. Returns Jackson's {@code MissingNode} if the worker has not reported them.
    */
   public JsonNode workerTasks() {
-    return last(WorkerTasks.class).map(WorkerTasks::json).orElse(MISSING).deepCopy();
+    return workerTasks.deepCopy();
   }
 
   /**
@@ -143,7 +201,7 @@ public final class Status {
    * now refuses with 401.
    */
   public List<String> refusalWarnings() {
-    return all(RefusalWarning.class).map(RefusalWarning::text).toList();
+    return List.copyOf(refusalWarnings);
   }
 
   /** Returns one line for each component that is not up. */
@@ -164,19 +222,23 @@ public final class Status {
    * quote no payload.
    */
   public List<String> viewWarnings() {
-    return all(ViewWarning.class).map(ViewWarning::text).toList();
+    return List.copyOf(viewWarnings);
   }
 
   /**
    * Returns one line for each problem that needs an operator, starting with the {@link #outages}.
-   * If data is missing or wrong, one of the lines says why.
+   * If data is missing or wrong, or the worker does not respond, one of the lines says why.
    */
   public List<String> problems() {
     List<String> problems = new ArrayList<>(outages());
-    all(Observation.Listed.class).forEach(listed -> problems.add(listed.text()));
-    problems.addAll(viewWarnings());
+    Stream.concat(faults.stream(), concerns.stream())
+        .forEach(found -> problems.add(found.reason()));
+    problems.addAll(staleDataWarnings(Stage.ALL_ORGANISATIONS, /* withErrors= */ true));
+    problems.addAll(Completeness.tableProblems(this));
+    Stream.of(warnings, refusalWarnings, viewWarnings).forEach(problems::addAll);
+    Completeness.expiryWarning(this).ifPresent(problems::add);
     Completeness data = Completeness.of(this);
-    if (data.level() == Completeness.Level.BAD
+    if ((data.level() == Completeness.Level.BAD || watermark.isEmpty())
         && problems.stream().noneMatch(line -> line.contains(data.reason()))) {
       problems.add(data.title() + ". " + data.reason());
     }

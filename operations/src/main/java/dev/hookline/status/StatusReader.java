@@ -1,15 +1,15 @@
 package dev.hookline.status;
 
-import dev.hookline.application.Application;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.flink.FlinkClient;
 import dev.hookline.clients.kafka.KafkaConfig;
 import dev.hookline.config.Urls;
-import dev.hookline.status.Observation.Warning;
+import dev.hookline.watermark.Watermark;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * Reads the status of an installation, for {@code hookline status} and for the web page.
@@ -17,7 +17,6 @@ import java.util.Optional;
  */
 public final class StatusReader {
 
-  private static final Application APPLICATION = Application.load();
   private static final Duration FLINK_TIMEOUT = Duration.ofSeconds(5);
 
   private final Optional<URI> gateway;
@@ -33,9 +32,8 @@ public final class StatusReader {
    * @param gateway the URL that receives webhooks; if empty, only {@code admins} are checked
    * @param admins the URLs of the gateways' admin ports; if a host name resolves to several
    *     addresses, each is probed
-   * @param kafka if empty, the gateway reports Kafka's health and Flink reports the lag, so that
-   *     the console needs no credentials for Kafka. The checks of replication and durability are
-   *     then skipped.
+   * @param kafka empty for the console, which has no credentials for Kafka. The gateways and the
+   *     worker report on Kafka, so it is asked directly only if no gateway responds.
    * @param flink the REST API of each JobManager
    * @param clickHouse preferably a client of {@code hookline_auditor}, because the queries of
    *     {@code hookline_analyst} may wait in a queue
@@ -58,52 +56,40 @@ public final class StatusReader {
 
   /** Probes the components, and returns their current state. */
   public Status read() {
-    return read(APPLICATION);
-  }
-
-  /**
-   * Like {@link #read()}, but with the given {@link Application} instead of the implementation on
-   * the class path.
-   */
-  public Status read(Application application) {
+    // The worker's queries run beside ours.
+    CompletableFuture<Optional<Watermark>> watermark =
+        CompletableFuture.supplyAsync(
+            () -> worker.map(WorkerProbe::new).flatMap(WorkerProbe::watermark),
+            request -> new Thread(request, "watermark").start());
+    Status status = new Status();
     FlinkClient client = new FlinkClient(flink, FLINK_TIMEOUT);
     // Probe the job first and its sinks last, which gives Flink time to fetch the sinks' metrics.
-    Status status = new Status(JobProbe.read(client, flink, /* withMetrics= */ kafka.isEmpty()));
+    JobProbe.read(client, flink, status);
     List<GatewayReading> gateways = GatewayReader.readAll(admins.all());
-    status = status.with(new GatewayProbe(gateway, gateways, kafka.map(KafkaConfig::topic)).read());
-    status = status.with(ClickHouseProbe.read(clickHouse, application, status.gatewaySettings()));
-    if (kafka.isPresent()) {
-      status = status.with(KafkaProbe.read(kafka.get(), status));
+    new GatewayProbe(gateway, gateways, kafka.map(KafkaConfig::topic)).read(status);
+    if (kafka.isPresent() && !status.components().containsKey(Component.KAFKA)) {
+      status.set(Component.KAFKA, Health.ofKafka(kafka.get()));
     }
-    // Like the Kafka checks, these run only for the command, because the web page polls too often.
-    if (kafka.isPresent() && status.isUp(Component.CLICKHOUSE)) {
-      status = status.with(warning(BalancerProbe.check(clickHouse)));
-      status = status.with(warning(SyncProbe.checkTables(clickHouse)));
-    }
-    if (worker.isPresent()) {
-      status = status.with(new WorkerProbe(worker.get()).read(status));
-    } else if (kafka.isPresent()) {
-      status = status.with(DelayProbe.useLag(status));
-    }
-    if (status.isUp(Component.CLICKHOUSE)) {
-      Optional<URI> responding = status.responds(Component.WORKER) ? worker : Optional.empty();
-      status = status.with(TableProbe.read(clickHouse, responding));
-    }
-    status =
-        status.with(ClockProbe.check(status, gateways, client.respondingUrl(), clickHouse, worker));
-    status = status.with(warning(Completeness.expiryWarning(status)));
+    ClickHouseProbe.read(clickHouse, status);
+    worker.map(WorkerProbe::new).ifPresent(probe -> probe.read(status));
+    ClockProbe.check(status, gateways, client.respondingUrl(), clickHouse, worker);
     if (status.isUp(Component.FLINK)) {
-      status = status.with(new SinkProbe(client).read(status));
+      new SinkProbe(client).read(status);
     }
-    if (worker.isPresent() && status.responds(Component.WORKER)) {
-      status = status.with(PartitionProbe.askWorker(worker.get(), status));
-    } else if (worker.isEmpty() && kafka.isPresent()) {
-      status = status.with(PartitionProbe.watch(kafka.get(), client, status));
-    }
+    watermark.join().ifPresent(known -> WorkerProbe.add(known, status));
     return status;
   }
 
-  private static List<Warning> warning(Optional<String> text) {
-    return text.map(Warning::new).stream().toList();
+  /**
+   * Like {@link #read}, and also checks how ClickHouse is set up, which is too costly for the web
+   * page.
+   */
+  public Status readWithSetup() {
+    Status status = read();
+    if (status.isUp(Component.CLICKHOUSE)) {
+      BalancerProbe.check(clickHouse).ifPresent(status::warn);
+      SyncProbe.checkTables(clickHouse).ifPresent(status::warn);
+    }
+    return status;
   }
 }

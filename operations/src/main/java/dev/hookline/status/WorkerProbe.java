@@ -5,23 +5,28 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hookline.clients.Http;
 import dev.hookline.clients.Numbers;
 import dev.hookline.contract.Topics;
-import dev.hookline.status.Observation.ComponentHealth;
-import dev.hookline.status.Observation.Fault;
-import dev.hookline.status.Observation.Measurement;
-import dev.hookline.status.Observation.Warning;
-import dev.hookline.status.Observation.WorkerTasks;
+import dev.hookline.watermark.Stage;
+import dev.hookline.watermark.TopicState;
+import dev.hookline.watermark.Watermark;
 import java.io.IOException;
 import java.net.URI;
-import java.util.ArrayList;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /**
- * Reads the worker's tasks and the outbox's backlog from the worker's HTTP port, so that reading
- * the status needs no access to PostgreSQL.
+ * Reads the watermark, the tasks and the outbox's backlog from the worker's HTTP port, so that
+ * reading the status needs no access to Kafka or PostgreSQL.
  */
 public final class WorkerProbe {
 
   private static final ObjectMapper JSON = new ObjectMapper();
+
+  /** The worker queries ClickHouse for the watermark, and may have to wait for a timeout. */
+  private static final Duration WATERMARK_TIMEOUT = Duration.ofSeconds(10);
+
+  private static final String STALLED =
+      "Accepted events wait in the Kafka partitions %s, where the running job makes no progress. Check that its TaskManagers reach every broker, and then restart them; see docs/operate/troubleshooting.md#a-partition-is-stalled.";
 
   private final URI worker;
 
@@ -48,67 +53,102 @@ public final class WorkerProbe {
   }
 
   /**
-   * Reads the worker's health, its tasks and the outbox's backlog.
-   *
-   * @param status the results of earlier probes. What they found about the outbox's health and the
-   *     expiry of unread Kafka records takes precedence over the worker's report.
+   * Returns the worker's watermark; empty if it does not report one. The request also makes an idle
+   * worker look for changes at once.
    */
-  List<Observation> read(Status status) {
+  public Optional<Watermark> watermark() {
+    try {
+      Http.Response response = Http.get(URI.create(worker + "/watermark"), WATERMARK_TIMEOUT);
+      return response.status() == 200
+          ? Optional.of(Watermark.parse(response.body()))
+          : Optional.empty();
+    } catch (IOException e) {
+      return Optional.empty();
+    }
+  }
+
+  /** Adds the watermark to a status in which the job and ClickHouse have been probed. */
+  static void add(Watermark watermark, Status status) {
+    status.watermark = Optional.of(watermark);
+    status
+        .stages(Stage.Kind.AUDIT, Stage.ALL_ORGANISATIONS)
+        .filter(Stage::hasTime)
+        .forEach(audit -> status.set(Figure.COMPLETE_AGE_SECONDS, watermark.ageOf(audit)));
+    status.set(Figure.BROKEN_TABLES, Completeness.brokenTables(status).size());
+    TopicState topic = watermark.topic();
+    if (topic == null) {
+      return;
+    }
+    topic.warnings().forEach(status::warn);
+    status.set(Figure.LAG_RECORDS, topic.lagRecords());
+    if (topic.lagSeconds() != null) {
+      status.set(Figure.LAG_SECONDS, topic.lagSeconds());
+    }
+    if (topic.unreadExpiry() != null) {
+      status.set(Figure.UNREAD_EXPIRY_TIMESTAMP_SECONDS, topic.unreadExpiry().getEpochSecond());
+    }
+    List<Integer> stalled = shouldProgress(status) ? topic.stalledPartitions() : List.of();
+    status.set(Figure.STALLED_PARTITIONS, stalled.size());
+    if (!stalled.isEmpty()) {
+      status.concerns.add(Completeness.bad("A partition is stalled", STALLED.formatted(stalled)));
+    }
+  }
+
+  /** Returns whether the job has had the time and the means to advance its offsets. */
+  private static boolean shouldProgress(Status status) {
+    double uptime = status.figures().getOrDefault(Figure.RUNNING_SECONDS, Double.MAX_VALUE);
+    return status.isUp(Component.JOB)
+        && status.isUp(Component.CLICKHOUSE)
+        && uptime >= TopicState.STALL_TIMEOUT.toSeconds();
+  }
+
+  /**
+   * Reads the worker's health, its tasks and the outbox's backlog. What the gateways have reported
+   * about the outbox's health takes precedence.
+   */
+  void read(Status status) {
     Health health = Health.ofHttp(worker, "/readyz");
-    List<Observation> found = new ArrayList<>(DelayProbe.askWorker(worker, health));
-    found.add(new ComponentHealth(Component.WORKER, health));
+    status.set(Component.WORKER, health);
 
     if (!health.responds()) {
-      return found;
+      return;
     }
     try {
       JsonNode tasks = JSON.readTree(Health.get(worker, "/tasks").body());
-      found.add(new WorkerTasks(tasks));
+      status.workerTasks = tasks;
       for (JsonNode task : tasks) {
         String name = task.path("name").asText();
         String detail = task.path("detail").asText();
         if (task.path("state").asText().equals("running") && !detail.isEmpty()) {
-          found.add(new Warning(name + ": " + detail));
-        }
-      }
-      // If the status was read directly from Kafka, it already has a more recent expiry time.
-      if (!status.figures().containsKey(Figure.LAG_SECONDS)) {
-        Http.Response expiry = Health.get(worker, "/unread-expiry");
-        if (expiry.body().matches("[0-9]+")) {
-          found.add(
-              new Measurement(
-                  Figure.UNREAD_EXPIRY_TIMESTAMP_SECONDS, Long.parseLong(expiry.body())));
+          status.warn(name + ": " + detail);
         }
       }
     } catch (IOException e) {
-      found.add(new Warning("cannot read the worker's tasks: " + e.getMessage()));
+      status.warn("cannot read the worker's tasks: " + e.getMessage());
     }
     for (JsonNode backlog : alerts().path("destinations")) {
       String destination = backlog.path("destination").asText();
       long pending = backlog.path("pending").asLong();
       long failed = backlog.path("failed").asLong();
       if (destination.equals(Topics.WEBHOOK_EVENTS)) {
-        found.add(new Measurement(Figure.OUTBOX_EVENTS, pending + failed));
+        status.set(Figure.OUTBOX_EVENTS, pending + failed);
         Health outbox = status.components().getOrDefault(Component.OUTBOX, Health.UP);
-        found.add(new ComponentHealth(Component.OUTBOX, outbox));
+        status.set(Component.OUTBOX, outbox);
         if (failed > 0) {
-          found.add(
-              new Fault(
-                  Completeness.bad(
-                      "Events are stuck in the outbox",
-                      "The outbox keeps "
-                          + Numbers.count(failed, "accepted event")
-                          + " too large for Kafka. Raise kafka.maxRecordSize, then run 'hookline migrate'"
-                          + " and 'hookline outbox retry --to webhook-events --state failed'.")));
+          status.faults.add(
+              Completeness.bad(
+                  "Events are stuck in the outbox",
+                  "The outbox keeps "
+                      + Numbers.count(failed, "accepted event")
+                      + " too large for Kafka. Raise kafka.maxRecordSize, then run 'hookline migrate'"
+                      + " and 'hookline outbox retry --to webhook-events --state failed'."));
         }
       }
       if (pending + failed > 0) {
-        found.add(
-            new Warning(
-                "the outbox has %d pending and %d failed or held messages for %s; see 'hookline outbox list'"
-                    .formatted(pending, failed, destination)));
+        status.warn(
+            "the outbox has %d pending and %d failed or held messages for %s; see 'hookline outbox list'"
+                .formatted(pending, failed, destination));
       }
     }
-    return found;
   }
 }

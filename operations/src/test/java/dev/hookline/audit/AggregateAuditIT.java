@@ -68,6 +68,7 @@ class AggregateAuditIT extends AuditedLog {
     try (ContinuousAudit audit =
         new ContinuousAudit(
             connections(STACK.clickHouse().httpUrl()).with(writer()),
+            job,
             Optional.empty(),
             () -> progress,
             Duration.ZERO,

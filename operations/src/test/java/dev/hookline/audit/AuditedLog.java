@@ -10,6 +10,7 @@ import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.flink.FlinkClient;
 import dev.hookline.clients.kafka.KafkaConfig;
 import dev.hookline.clients.kafka.WebhookLog;
+import dev.hookline.clients.progress.CatchUp;
 import dev.hookline.config.KafkaAccess;
 import dev.hookline.contract.ContentHash;
 import dev.hookline.contract.ContentType;
@@ -23,7 +24,9 @@ import dev.hookline.schema.objects.StoredEventReader;
 import dev.hookline.standalone.servers.Password;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.testsupport.junit.ServersExtension;
+import dev.hookline.watermark.JobTracker;
 import java.net.URI;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -32,6 +35,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -74,6 +78,11 @@ public abstract class AuditedLog {
   static Admin admin;
   static Instant afterB;
 
+  /** It has followed the job up to the last {@link #commit}. */
+  static JobTracker job;
+
+  private static long nanos;
+
   @BeforeAll
   static void fillTheLog() throws Exception {
     database = MigratedDatabase.empty(STACK.clickHouse());
@@ -86,10 +95,26 @@ public abstract class AuditedLog {
     afterB = Instant.now().minus(Duration.ofHours(1));
     produce();
     flink = new FakeFlink();
+    job = tracker(() -> false);
+  }
+
+  /** Returns a tracker that notes a marker in each round. */
+  static JobTracker tracker(BooleanSupplier outboxHasEvents) {
+    Connections servers = connections(STACK.clickHouse().httpUrl());
+    return new JobTracker(
+        servers.kafka(), servers.flink(), outboxHasEvents, Clock.systemUTC(), () -> nanos);
+  }
+
+  static void follow(JobTracker tracker) {
+    for (int round = 0; round <= CatchUp.CHECKPOINTS; round++) {
+      nanos += Duration.ofSeconds(5).toNanos();
+      tracker.runOnce();
+    }
   }
 
   @AfterAll
   static void tearDown() throws Exception {
+    job.close();
     flink.close();
     deleteTopic();
     admin.close(Duration.ofSeconds(10));
@@ -238,7 +263,7 @@ public abstract class AuditedLog {
     Connections others = connections(STACK.clickHouse().httpUrl());
     Connections connections = new Connections(others.kafka(), others.flink(), client);
     return new ContinuousAudit(
-        connections, check, List::of, interval, maxRecords, new FakeSleeper());
+        connections, job, check, List::of, interval, maxRecords, new FakeSleeper());
   }
 
   protected static URI flinkAddress() {
@@ -262,6 +287,7 @@ public abstract class AuditedLog {
             new TopicPartition(Topics.WEBHOOK_EVENTS, 0), new OffsetAndMetadata(first),
             new TopicPartition(Topics.WEBHOOK_EVENTS, 1), new OffsetAndMetadata(second));
     await(admin.alterConsumerGroupOffsets(WebhookLog.JOB_GROUP, offsets).all());
+    follow(job);
   }
 
   static void await(Future<?> future) throws Exception {

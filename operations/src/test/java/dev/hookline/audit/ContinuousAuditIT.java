@@ -18,6 +18,7 @@ import dev.hookline.tables.TableUpdater;
 import dev.hookline.tables.UserTableMigrator;
 import dev.hookline.tables.Watermark;
 import dev.hookline.testsupport.proxy.ClickHouseProxy;
+import dev.hookline.watermark.JobTracker;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +27,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -56,11 +56,9 @@ class ContinuousAuditIT extends AuditedLog {
     assertThat(reports.get(0).coverage().completeUntil())
         .as("the timestamps of the unaudited records prove nothing")
         .contains(Instant.EPOCH);
-    AuditReport.Coverage idle = reports.get(3).coverage();
-    assertThat(idle.completeUntil()).contains(idle.startedAt());
-    assertThat(status().figures())
-        .containsEntry(Figure.AUDIT_OK, 1.0)
-        .containsKey(Figure.COMPLETE_AGE_SECONDS);
+    assertClaimsTheJobsTime(reports.get(3));
+    assertThat(status().figures()).containsEntry(Figure.AUDIT_OK, 1.0);
+    assertThat(ContinuousAudit.stage(writer()).lag()).isEmpty();
   }
 
   @Test
@@ -68,7 +66,8 @@ class ContinuousAuditIT extends AuditedLog {
     FakeSleeper sleeper = new FakeSleeper();
     Connections connections = connections(STACK.clickHouse().httpUrl()).with(writer());
     try (ContinuousAudit audit =
-        new ContinuousAudit(connections, Optional.empty(), List::of, NEVER_DUE, 2 * 2, sleeper)) {
+        new ContinuousAudit(
+            connections, job, Optional.empty(), List::of, NEVER_DUE, 2 * 2, sleeper)) {
       audit.poll();
       assertThat(audit.lag()).hasValue(7);
       long waited = sleeper.nanoTime();
@@ -82,16 +81,10 @@ class ContinuousAuditIT extends AuditedLog {
   @Test
   void anAuditThatTookAWholeIntervalIsFollowedByNoPause() throws Exception {
     FakeSleeper sleeper = new FakeSleeper();
-    Duration interval = Duration.ofHours(1);
-    BooleanSupplier slowOutbox =
-        () -> {
-          sleeper.sleep(interval);
-          return false;
-        };
-    Connections others = connections(STACK.clickHouse().httpUrl());
-    Connections slow = new Connections(others.kafka(), others.flink(), writer(), slowOutbox);
+    Duration interval = Duration.ofSeconds(5); // less than the wait for the hourly windows
+    Connections slow = connections(STACK.clickHouse().httpUrl()).with(writer());
     try (ContinuousAudit audit =
-        new ContinuousAudit(slow, Optional.empty(), List::of, interval, 100, sleeper)) {
+        new ContinuousAudit(slow, job, Optional.empty(), List::of, interval, 100, sleeper)) {
       assertThat(audit.poll().orElseThrow().passed()).isTrue();
       assertThat(audit.poll()).isPresent();
     }
@@ -103,9 +96,18 @@ class ContinuousAuditIT extends AuditedLog {
     try (ContinuousAudit audit = open(writer(), NEVER_DUE, 100)) {
       assertThat(audit.poll().orElseThrow().coverage().completeUntil()).contains(Instant.EPOCH);
       commit(5, 2);
-      AuditReport.Coverage caughtUp = audit.poll().orElseThrow().coverage();
-      assertThat(caughtUp.completeUntil()).contains(caughtUp.startedAt());
+      assertThat(audit.mayBeDue()).isTrue();
+      assertClaimsTheJobsTime(audit.poll().orElseThrow());
+
+      assertThat(audit.poll()).isEmpty();
+      assertThat(audit.mayBeDue()).isFalse();
     }
+  }
+
+  private static void assertClaimsTheJobsTime(AuditReport report) {
+    Instant stored = job.stored().completeUntil();
+    assertThat(report.coverage().completeUntil().orElseThrow())
+        .isBetween(stored.minusSeconds(30), stored);
   }
 
   @Test
@@ -120,10 +122,20 @@ class ContinuousAuditIT extends AuditedLog {
   void noTimeIsClaimedWhileTheOutboxHasEvents() throws Exception {
     Connections others = connections(STACK.clickHouse().httpUrl());
     Connections waiting = new Connections(others.kafka(), others.flink(), writer(), () -> true);
-    try (ContinuousAudit audit =
-        new ContinuousAudit(
-            waiting, Optional.empty(), List::of, Duration.ZERO, 100, new FakeSleeper())) {
-      assertThat(audit.poll().orElseThrow().coverage().completeUntil()).contains(Instant.EPOCH);
+    try (JobTracker tracker = tracker(() -> true);
+        ContinuousAudit audit =
+            new ContinuousAudit(
+                waiting,
+                tracker,
+                Optional.empty(),
+                List::of,
+                Duration.ZERO,
+                100,
+                new FakeSleeper())) {
+      follow(tracker);
+      AuditReport report = audit.poll().orElseThrow();
+      assertThat(report.offsets().size()).isEqualTo(7);
+      assertThat(report.coverage().completeUntil()).contains(Instant.EPOCH);
     }
     Audit manual =
         new Audit(
@@ -141,9 +153,15 @@ class ContinuousAuditIT extends AuditedLog {
     Connections connections = connections(STACK.clickHouse().httpUrl()).with(writer());
     try (ContinuousAudit audit =
         new ContinuousAudit(
-            connections, Optional.empty(), () -> progress, NEVER_DUE, 100, new FakeSleeper())) {
+            connections,
+            job,
+            Optional.empty(),
+            () -> progress,
+            NEVER_DUE,
+            100,
+            new FakeSleeper())) {
       assertThat(audit.poll().orElseThrow().coverage().completeUntil()).contains(Instant.EPOCH);
-      assertThat(status().problems()).anyMatch(line -> line.contains("migrated_own.actions"));
+
       updater.poll();
       // This worker goes on reporting the table as complete, and repairs nothing.
       progress.add(
@@ -277,12 +295,12 @@ class ContinuousAuditIT extends AuditedLog {
     try (ContinuousAudit audit = open(writer(), NEVER_DUE, 100)) {
       assertThat(audit.poll()).isPresent();
       dateTheAuditsTwoDaysAhead();
-      assertThat(status().figures()).doesNotContainKey(Figure.COMPLETE_AGE_SECONDS);
+      assertThat(ContinuousAudit.stage(writer()).hasTime()).isFalse();
 
       commit(5, 2);
       assertThat(audit.poll().orElseThrow().passed()).isTrue();
       assertThat(AuditedOffsets.read(writer()).ends()).containsEntry(0, 5L);
-      assertThat(status().figures().get(Figure.COMPLETE_AGE_SECONDS)).isBetween(0.0, 600.0);
+      assertThat(ContinuousAudit.stage(writer()).lag()).isEmpty();
       assertThat(audit.poll()).as("the interval applies again").isEmpty();
     }
 

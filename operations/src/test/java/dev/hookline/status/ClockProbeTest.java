@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.status.Completeness.Level;
-import dev.hookline.status.Observation.ComponentHealth;
-import dev.hookline.status.Observation.Concern;
 import dev.hookline.testsupport.junit.StubServer;
 import java.io.IOException;
 import java.time.Duration;
@@ -65,17 +63,17 @@ class ClockProbeTest {
           """
           {"jobs": [{"state": "RUNNING", "start-time": %d, "end-time": -1, "duration": 172800000}]}"""
               .formatted(Instant.now().toEpochMilli()));
-      Status status = new Status(List.of(new ComponentHealth(Component.FLINK, Health.UP)));
+      Status status = new Status();
+      status.set(Component.FLINK, Health.UP);
 
-      List<Concern> concerns =
-          ClockProbe.check(
-              status,
-              GatewayReader.readAll(List.of(server.base())),
-              server.base(),
-              new ClickHouseClient(server.base(), "nobody", "", "none"),
-              Optional.empty());
+      ClockProbe.check(
+          status,
+          GatewayReader.readAll(List.of(server.base())),
+          server.base(),
+          new ClickHouseClient(server.base(), "nobody", "", "none"),
+          Optional.empty());
 
-      assertThat(concerns).singleElement().asString().contains("JobManager is 2 d ahead");
+      assertThat(status.concerns).singleElement().asString().contains("JobManager is 2 d ahead");
     }
   }
 }

@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.hookline.status.Completeness.Level;
-import dev.hookline.status.Observation.ComponentHealth;
-import dev.hookline.status.Observation.Fault;
-import dev.hookline.status.Observation.Measurement;
 import dev.hookline.testsupport.junit.StubServer;
+import dev.hookline.watermark.Stage;
+import dev.hookline.watermark.Watermark;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.URI;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
@@ -50,13 +50,14 @@ class GatewayProbeTest {
 
   /** Returns a status in which all but the gateways is good. */
   private static Status statusOf(List<GatewayReading> gateways) {
-    return new Status(
-            List.of(
-                new ComponentHealth(Component.CLICKHOUSE, Health.UP),
-                new ComponentHealth(Component.JOB, Health.UP),
-                new Measurement(Figure.CHECKPOINT_AGE_SECONDS, 1),
-                new Measurement(Figure.COMPLETE_AGE_SECONDS, 1)))
-        .with(new GatewayProbe(Optional.empty(), gateways, Optional.of("a.webhook-events")).read());
+    Status status = new Status();
+    status.set(Component.CLICKHOUSE, Health.UP);
+    status.set(Component.JOB, Health.UP);
+    status.set(Figure.CHECKPOINT_AGE_SECONDS, 1);
+    Stage audit = new Stage(Stage.Kind.AUDIT, "audit", Instant.now(), "");
+    WorkerProbe.add(new Watermark(Instant.now(), List.of(audit), List.of(), null), status);
+    new GatewayProbe(Optional.empty(), gateways, Optional.of("a.webhook-events")).read(status);
+    return status;
   }
 
   @Test
@@ -87,7 +88,7 @@ class GatewayProbeTest {
 
     assertThat(status.problems().toString())
         .contains("b.webhook-events instead of a.webhook-events");
-    assertThat(status.all(Fault.class)).hasSize(1);
+    assertThat(status.faults).hasSize(1);
   }
 
   @Test

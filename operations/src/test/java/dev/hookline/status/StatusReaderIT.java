@@ -6,7 +6,6 @@ import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.config.Urls;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
-import dev.hookline.status.Observation.Concern;
 import dev.hookline.testsupport.junit.StubServer;
 import java.io.IOException;
 import java.net.URI;
@@ -44,9 +43,9 @@ class StatusReaderIT {
               Optional.empty());
       Status before = reader.read();
       assertThat(before.figures()).containsEntry(Figure.FUTURE_EVENTS, 1.0);
-      assertThat(before.all(Concern.class))
+      assertThat(before.concerns)
           .as("a conflict of a custom source is no green state")
-          .anyMatch(concern -> concern.text().contains("acme/custom-shop"));
+          .anyMatch(concern -> concern.reason().contains("acme/custom-shop"));
       assertThat(before.problems()).noneMatch(line -> line.contains("NTP"));
       assertThat(before.problems().toString())
           .contains("skip the block")

@@ -6,9 +6,10 @@ import dev.hookline.audit.ContinuousAudit;
 import dev.hookline.clients.Connections;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.flink.FlinkClient;
-import dev.hookline.outbox.OutboxEvents;
 import dev.hookline.tables.TableProgress;
 import dev.hookline.task.PeriodicTask;
+import dev.hookline.watermark.JobTracker;
+import dev.hookline.watermark.SharedFeed;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -33,14 +34,23 @@ final class AuditTask implements PeriodicTask {
   private static final Duration MAX_SILENT_OUTAGE = Duration.ofMinutes(5);
 
   private final WorkerConfig config;
+  private final JobTracker job;
+  private final SharedFeed feed;
   private final Optional<AuditCheck> check;
   private final Supplier<List<TableProgress>> tables;
   private volatile @Nullable ContinuousAudit audit;
   private long lastSuccessNanos = System.nanoTime();
   private volatile String error = "";
 
-  AuditTask(WorkerConfig config, Optional<AuditCheck> check, Supplier<List<TableProgress>> tables) {
+  AuditTask(
+      WorkerConfig config,
+      JobTracker job,
+      SharedFeed feed,
+      Optional<AuditCheck> check,
+      Supplier<List<TableProgress>> tables) {
     this.config = config;
+    this.job = job;
+    this.feed = feed;
     this.check = check;
     this.tables = tables;
   }
@@ -50,6 +60,10 @@ final class AuditTask implements PeriodicTask {
     try {
       ContinuousAudit opened = Objects.requireNonNullElseGet(audit, this::open);
       audit = opened;
+      if (!opened.mayBeDue()) {
+        return;
+      }
+      feed.wake(); // The audit waits for the other tasks.
       Optional<AuditReport> report;
       do {
         report = opened.poll();
@@ -73,12 +87,8 @@ final class AuditTask implements PeriodicTask {
 
   private ContinuousAudit open() {
     Connections connections =
-        new Connections(
-            config.kafka(),
-            new FlinkClient(config.flink()),
-            config.requireWriter(),
-            () -> OutboxEvents.mayExist(config.outbox()));
-    return new ContinuousAudit(connections, check, tables, config.audit().interval());
+        new Connections(config.kafka(), new FlinkClient(config.flink()), config.requireWriter());
+    return new ContinuousAudit(connections, job, check, tables, config.audit().interval());
   }
 
   private static void logFailure(AuditReport report) {

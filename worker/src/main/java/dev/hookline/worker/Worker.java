@@ -14,6 +14,9 @@ import dev.hookline.server.HttpServers;
 import dev.hookline.tables.TableProgress;
 import dev.hookline.task.PeriodicTask;
 import dev.hookline.task.ScheduledTask;
+import dev.hookline.watermark.JobTracker;
+import dev.hookline.watermark.SharedFeed;
+import dev.hookline.watermark.Watermark;
 import dev.hookline.worker.rule.RuleRunner;
 import dev.hookline.worker.send.HttpDestination;
 import dev.hookline.worker.send.KafkaDestination;
@@ -35,11 +38,10 @@ import java.util.stream.Stream;
  * adds further tasks.
  *
  * <ul>
+ *   <li>{@code watermark} finds until when the job has stored all events ({@link JobTracker}).
  *   <li>{@code backup} backs up ClickHouse ({@link BackupTask}).
  *   <li>{@code tables} keeps the users' tables up to date ({@link UserTablesTask}).
  *   <li>{@code audit} compares new records with their rows ({@link AuditTask}).
- *   <li>{@code lag} finds when unread events expire ({@link LagTask}).
- *   <li>{@code delay} finds events that wait too long for the job ({@link DelayTask}).
  *   <li>{@code erasure} repeats the erasures on new rows ({@link ErasureTask}).
  *   <li>{@code rules} turns query results into messages in the outbox ({@link RuleRunner}).
  *   <li>{@code send-<destination>} sends them ({@link MessageSender}). One of these destinations is
@@ -58,6 +60,8 @@ public final class Worker implements AutoCloseable {
   private final Optional<OutboxDatabase> database;
   private final ConnectionTaskManager connections;
   private final Javalin server;
+  private final SharedFeed feed;
+  private final WatermarkReader watermark;
   private volatile Optional<UserTablesTask> tables = Optional.empty();
 
   /** Starts every configured task, also while the servers that it needs are down. */
@@ -70,23 +74,32 @@ public final class Worker implements AutoCloseable {
     AcceptedEventsWait job =
         AcceptedEventsWait.of(
             config.outbox(), config.kafka(), new FlinkClient(config.flink()), step -> {});
+    JobTracker tracker =
+        new JobTracker(
+            config.kafka(),
+            new FlinkClient(config.flink()),
+            () -> database.isPresent() && OutboxEvents.mayExist(database.get()),
+            Clock.systemUTC(),
+            System::nanoTime);
+    feed =
+        new SharedFeed(
+            config.clickhouse().writer().orElseGet(config.clickhouse()::auditor),
+            tracker,
+            System::nanoTime);
+    watermark =
+        new WatermarkReader(tracker, feed, config.clickhouse().auditor(), this::tableProgress);
     ApplicationTasks application = Application.load().tasks(config.taskContext(job));
-    AuditTask audit = new AuditTask(config, application.auditCheck(), this::tableProgress);
+    AuditTask audit =
+        new AuditTask(config, tracker, feed, application.auditCheck(), this::tableProgress);
     List<ScheduledTask> writingTasks = writingTasks(config, application, audit);
     Optional<BackupTask> backup = BackupTask.of(config);
     connections = new ConnectionTaskManager(config, environment, application, job);
-    LagTask lag = new LagTask(config.kafka());
-    DelayTask delay =
-        new DelayTask(
-            config.kafka(),
-            () -> database.isPresent() && OutboxEvents.mayExist(database.get()),
-            System::nanoTime);
     // The server starts first, so that no task is running if the port is taken.
     server =
-        new WorkerRoutes(
-                this::tasks, this::tableProgress, application, report, backup, audit, lag, delay)
+        new WorkerRoutes(this::tasks, this::readWatermark, application, report, backup, audit)
             .createServer(config);
     HttpServers.start(server, "listen");
+    start("watermark", () -> tracker, JobTracker.INTERVAL);
     if (config.clickhouse().writerPassword().isPresent()) {
       writingTasks.forEach(task -> start(task.name(), task.factory(), task.interval()));
     } else {
@@ -100,8 +113,7 @@ public final class Worker implements AutoCloseable {
       reportOff("rules", "outbox.url is not set");
     }
     backup.ifPresent(task -> start("backup", () -> task, task.pollInterval()));
-    start("lag", () -> lag, LagTask.INTERVAL);
-    start("delay", () -> delay, DelayTask.INTERVAL);
+
     start("connections", () -> connections, ConnectionTaskManager.POLL_INTERVAL);
   }
 
@@ -124,6 +136,12 @@ public final class Worker implements AutoCloseable {
 
   private List<TableProgress> tableProgress() {
     return tables.map(UserTablesTask::progress).orElse(List.of());
+  }
+
+  /** Whoever asks may have changed a table, or wants to know about damage. */
+  private Watermark readWatermark() {
+    feed.wake();
+    return watermark.read();
   }
 
   private void reportOff(String name, String reason) {
@@ -149,7 +167,7 @@ public final class Worker implements AutoCloseable {
   private void startOutboxTasks(WorkerConfig config, OutboxDatabase outbox, OutboxReport report) {
     start(
         "rules",
-        () -> report.watch(new RuleRunner(config, new Outbox(outbox), this::tableProgress)),
+        () -> report.watch(new RuleRunner(config, new Outbox(outbox), feed, watermark)),
         config.rulesInterval());
     start("cleanup", () -> new OutboxAdmin(outbox)::clean, CLEANUP_INTERVAL);
     config

@@ -4,7 +4,7 @@ import dev.hookline.application.ApplicationTasks;
 import dev.hookline.config.HostCheck;
 import dev.hookline.outbox.OutboxException;
 import dev.hookline.server.HttpServers;
-import dev.hookline.tables.TableProgress;
+import dev.hookline.watermark.Watermark;
 import io.javalin.Javalin;
 import io.javalin.config.JavalinConfig;
 import io.micrometer.core.instrument.Gauge;
@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** The routes of the worker: its health, tasks, metrics and alerts. */
+/** The routes of the worker: its health, watermark, tasks, metrics and alerts. */
 final class WorkerRoutes {
   private static final Map<String, Object> ALERTS_ARE_OFF =
       Map.of(
@@ -24,31 +24,25 @@ final class WorkerRoutes {
           "Alerts are off. Start the stack with “hookline up --with outbox”, or set the worker's outbox.url.");
 
   private final Supplier<List<TaskStatus>> tasks;
-  private final Supplier<List<TableProgress>> tables;
+  private final Supplier<Watermark> watermark;
   private final ApplicationTasks application;
   private final Optional<OutboxReport> outbox;
   private final Optional<BackupTask> backup;
   private final AuditTask audit;
-  private final LagTask lag;
-  private final DelayTask delay;
 
   WorkerRoutes(
       Supplier<List<TaskStatus>> tasks,
-      Supplier<List<TableProgress>> tables,
+      Supplier<Watermark> watermark,
       ApplicationTasks application,
       Optional<OutboxReport> outbox,
       Optional<BackupTask> backup,
-      AuditTask audit,
-      LagTask lag,
-      DelayTask delay) {
+      AuditTask audit) {
     this.tasks = tasks;
-    this.tables = tables;
+    this.watermark = watermark;
     this.application = application;
     this.outbox = outbox;
     this.backup = backup;
     this.audit = audit;
-    this.lag = lag;
-    this.delay = delay;
   }
 
   /** Creates a server that does not listen yet. */
@@ -63,10 +57,9 @@ final class WorkerRoutes {
 
   private void addRoutes(JavalinConfig javalin) {
     javalin.routes.get("/tasks", request -> request.json(tasks.get()));
-    javalin.routes.get("/tables", request -> request.json(tables.get()));
-    javalin.routes.get("/unread-expiry", request -> request.result(lag.expiry()));
-    javalin.routes.get("/delay", request -> request.result(delay.delay()));
-    javalin.routes.get("/stalled-partitions", request -> request.result(delay.stalled()));
+    javalin.routes.get(
+        "/watermark",
+        request -> request.contentType("application/json").result(watermark.get().toJson()));
     javalin.routes.get(
         "/alerts",
         request -> request.json(outbox.map(OutboxReport::alerts).orElse(ALERTS_ARE_OFF)));

@@ -65,7 +65,7 @@ class WorkerIT extends WorkerFixture {
   void foreignHostsAndOriginsAreRefused(@TempDir Path directory) throws Exception {
     try (Worker worker = start(directory, "reconciled", "")) {
       int port = address.getPort();
-      for (String path : List.of("/alerts", "/tasks", "/metrics", "/livez")) {
+      for (String path : List.of("/alerts", "/tasks", "/watermark", "/metrics", "/livez")) {
         assertThat(RawHttp.get(port, path, "Host: worker.example.org")).startsWith("200");
         assertThat(RawHttp.get(port, path, "Host: evil.test")).startsWith("403");
         assertThat(RawHttp.get(port, path, "Host: worker", "Origin: http://evil.test"))

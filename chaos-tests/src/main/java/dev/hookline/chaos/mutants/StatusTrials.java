@@ -1,6 +1,6 @@
 package dev.hookline.chaos.mutants;
 
-import dev.hookline.application.Application;
+import dev.hookline.audit.ContinuousAudit;
 import dev.hookline.chaos.checker.LiveObservations;
 import dev.hookline.chaos.checker.StatusSample;
 import dev.hookline.chaos.checker.Violation;
@@ -14,12 +14,11 @@ import dev.hookline.status.Completeness;
 import dev.hookline.status.Component;
 import dev.hookline.status.Figure;
 import dev.hookline.status.Health;
-import dev.hookline.status.Observation;
-import dev.hookline.status.Observation.ComponentHealth;
-import dev.hookline.status.Observation.Measurement;
 import dev.hookline.status.Status;
 import dev.hookline.status.StatusReader;
 import dev.hookline.testsupport.junit.StubServer;
+import dev.hookline.watermark.Stage;
+import dev.hookline.watermark.Watermark;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -28,12 +27,13 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /**
  * Runs the {@linkplain Mutant mutants} of the status report against a job that has written some
- * events and then stalls. ClickHouse is real, but a stub answers for the gateway and for Flink, so
- * a stall of minutes can be simulated without waiting.
+ * events and then stalls. ClickHouse is real, but a stub answers for the gateway, the worker and
+ * Flink, so a stall of minutes can be simulated without waiting.
  */
 final class StatusTrials {
 
@@ -54,7 +54,7 @@ final class StatusTrials {
           SELECT now64(3), now64(3), true, true, true, {until:DateTime64(3, 'UTC')}""");
 
   private static final String COMPLETE_UNTIL_THE_AUDIT =
-      "CREATE OR REPLACE VIEW v_audits AS SELECT * REPLACE (toNullable(started_at) AS complete_until) FROM audits FINAL";
+      "ALTER TABLE audits UPDATE complete_until = started_at WHERE true SETTINGS mutations_sync = 2";
 
   private final TrialDatabase database;
   private final StubServer stub;
@@ -87,6 +87,7 @@ final class StatusTrials {
     }
     database.client().execute(AUDIT.bind("until", stalledAt));
     stub.stub("/readyz", "ok")
+        .stub("/tasks", "[]")
         .stub("/metrics", "")
         .stub("/settings", "{}")
         .stub("/overview", "{}")
@@ -98,14 +99,15 @@ final class StatusTrials {
   }
 
   private Trial runningMeansWriting() {
-    List<Observation> ignoreCheckpoints =
-        List.of(
-            new ComponentHealth(Component.JOB, new Health(Health.State.UP, "")),
-            new Measurement(Figure.CHECKPOINT_AGE_SECONDS, 0.0));
+    Consumer<Status> ignoreCheckpoints =
+        status -> {
+          status.set(Component.JOB, new Health(Health.State.UP, ""));
+          status.set(Figure.CHECKPOINT_AGE_SECONDS, 0.0);
+        };
     return new Trial(
         Mutant.RUNNING_MEANS_WRITING,
         check(LONG_STALL, ignoreCheckpoints),
-        check(LONG_STALL, List.of()));
+        check(LONG_STALL, status -> {}));
   }
 
   /**
@@ -113,21 +115,19 @@ final class StatusTrials {
    * yet as complete. The stall is too short to be reported, so the status is still green.
    */
   private Trial completeUntilTheAudit() {
-    List<Violation> control = check(SHORT_STALL, List.of());
+    List<Violation> control = check(SHORT_STALL, status -> {});
     database.run(COMPLETE_UNTIL_THE_AUDIT);
-    return new Trial(Mutant.COMPLETE_UNTIL_THE_AUDIT, check(SHORT_STALL, List.of()), control);
+    return new Trial(Mutant.COMPLETE_UNTIL_THE_AUDIT, check(SHORT_STALL, status -> {}), control);
   }
 
   /**
    * Samples the status report as it would be after the job has been stalled for the given time, and
    * returns the checkers' violations.
    */
-  private List<Violation> check(Duration stall, List<Observation> mutation) {
+  private List<Violation> check(Duration stall, Consumer<Status> mutation) {
     StatusSampler sampler =
         new StatusSampler(
-            () -> Completeness.of(readStatus(stall).with(mutation)),
-            database.client(),
-            pings::history);
+            () -> Completeness.of(readStatus(stall, mutation)), database.client(), pings::history);
     List<StatusSample> samples =
         IntStream.range(0, SAMPLES)
             .mapToObj(number -> stalledAt.plus(stall).plus(SAMPLE_INTERVAL.multipliedBy(number)))
@@ -136,18 +136,23 @@ final class StatusTrials {
     return new LiveObservations(pings.history(), samples).check();
   }
 
-  private Status readStatus(Duration checkpointAge) {
+  private Status readStatus(Duration checkpointAge, Consumer<Status> mutation) {
     long checkpoint = Instant.now().minus(checkpointAge).toEpochMilli();
     stub.stub(
         "/jobs/j/checkpoints",
         "{\"latest\": {\"completed\": {\"latest_ack_timestamp\": %d}}}".formatted(checkpoint));
-    return new StatusReader(
-            Optional.empty(),
-            Urls.of(stub.base()),
-            Optional.empty(),
-            Urls.of(stub.base()),
-            database.client(),
-            Optional.empty())
-        .read(Application.NONE);
+    List<Stage> stages = List.of(ContinuousAudit.stage(database.client()));
+    stub.stub("/watermark", new Watermark(Instant.now(), stages, List.of(), null).toJson());
+    Status status =
+        new StatusReader(
+                Optional.empty(),
+                Urls.of(stub.base()),
+                Optional.empty(),
+                Urls.of(stub.base()),
+                database.client(),
+                Optional.of(stub.base()))
+            .read();
+    mutation.accept(status);
+    return status;
   }
 }

@@ -1,13 +1,13 @@
 package dev.hookline.chaos.run;
 
 import dev.hookline.application.Application;
-import dev.hookline.application.ApplicationProgress;
 import dev.hookline.application.AuditCheck;
 import dev.hookline.chaos.checker.DrainedInTime;
 import dev.hookline.chaos.checker.Violation;
 import dev.hookline.chaos.stack.Wait;
 import dev.hookline.clients.Sleeper;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.clients.progress.WaitBudget;
 import java.time.Duration;
 import java.time.Instant;
@@ -31,7 +31,7 @@ final class FactsAgree {
     if (application.auditCheck().isEmpty()) {
       return List.of();
     }
-    Instant now = application.progress(clickHouse).readAt();
+    Instant now = clickHouse.one(Sql.of("SELECT now64(3)"), Instant.class);
     WaitBudget waits = new WaitBudget(timeout, Sleeper.SYSTEM);
     Wait wait = new Wait("the worker to update the facts", timeout);
     AuditCheck.Request request = new AuditCheck.Request(clickHouse, now, waits, 0, wait::saw);
@@ -46,11 +46,9 @@ final class FactsAgree {
     if (result.unverified().value() > 0) {
       violations.add(new Violation(NAME, "facts", result.unverified().value() + " scopes changed"));
     }
-    ApplicationProgress.Organisation all =
-        application.progress(clickHouse).of(ApplicationProgress.ALL_ORGANISATIONS);
-    if (all.failure().isPresent()) {
-      violations.add(new Violation(NAME, "failed", String.join("; ", all.warningsWithErrors())));
-    }
+    application.stages(clickHouse, time -> time).stream()
+        .filter(stage -> !stage.error().isEmpty())
+        .forEach(stage -> violations.add(new Violation(NAME, "failed", stage.error())));
     String scopes = clickHouse.text("SELECT count() FROM fact_scopes FINAL", "TSV").strip();
     if (scopes.equals("0")) {
       violations.add(new Violation("NotVacuous", "facts", "no scope has facts"));

@@ -8,6 +8,10 @@ public abstract class JsonCommand extends InstallationCommand {
   @Option(names = "--json", description = "Print the result as one JSON object.")
   private boolean json;
 
+  protected boolean isJson() {
+    return json;
+  }
+
   /** Returns a terminal in JSON mode if {@code --json} was given, and in text mode otherwise. */
   protected Terminal terminal() {
     return context.terminal(json);

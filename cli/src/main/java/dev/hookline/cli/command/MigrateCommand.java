@@ -71,6 +71,7 @@ public final class MigrateCommand extends JsonCommand {
       if (problems.isEmpty()) {
         done.addAll(InstallationMigrator.apply(installation).changes());
         hasAllTables = installation.applyTables(done::add);
+        installation.wakeWorker();
       }
     }
     if (!problems.isEmpty()) {

@@ -14,9 +14,7 @@ import dev.hookline.clients.HooklineException;
 import dev.hookline.panels.SourceSummary;
 import dev.hookline.panels.SourceSummaryReader;
 import dev.hookline.status.Component;
-import dev.hookline.status.Observation.Warning;
 import dev.hookline.status.Status;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -60,21 +58,22 @@ public final class StatusCommand extends JsonCommand {
     try (Progress progress = terminal.progress("checking")) {
       progress.accept("all components");
       Status status = installation.status();
-      List<String> warnings = new ArrayList<>();
-      local.flatMap(LocalInstallation::fullDisk).ifPresent(warnings::add);
-      warnings.addAll(localOutages);
-      warnOfUnreadableData(status, installation, warnings);
+      local.flatMap(LocalInstallation::fullDisk).ifPresent(status::warn);
+      localOutages.forEach(status::warn);
+      warnOfUnreadableData(status, installation);
       OrganisationStatus organisations =
-          OrganisationStatus.read(status, installation.auditor(), warnings::add);
+          OrganisationStatus.read(status, installation.auditor(), status::warn);
       report =
           new StatusReport(
               installation,
-              status.with(warnings.stream().map(Warning::new).toList()),
+              status,
               organisations,
               local.map(LocalInstallation::processes).orElse(List.of()));
     }
     report.lines(all).forEach(terminal::printLine);
-    terminal.result(report.json());
+    if (isJson()) {
+      terminal.result(report.json());
+    }
     boolean healthy =
         report.status().isHealthy() && report.organisations().known() && localOutages.isEmpty();
     return healthy ? ExitCode.OK : ExitCode.CHECK_FAILED;
@@ -84,20 +83,19 @@ public final class StatusCommand extends JsonCommand {
    * Adds warnings about stored events whose id or time could not be read. These checks are not part
    * of {@link Status}, because the web page polls the status every second.
    */
-  private static void warnOfUnreadableData(
-      Status status, Installation installation, List<String> warnings) {
+  private static void warnOfUnreadableData(Status status, Installation installation) {
     if (status.isUp(Component.CLICKHOUSE)) {
       try {
         for (SourceSummary source :
             new SourceSummaryReader(installation.auditor()).read("", status.gatewaySettings())) {
           for (String warning : List.of(source.idWarning(), source.timeWarning())) {
             if (!warning.isEmpty()) {
-              warnings.add(source.org() + "/" + source.source() + ": " + warning);
+              status.warn(source.org() + "/" + source.source() + ": " + warning);
             }
           }
         }
       } catch (HooklineException e) {
-        warnings.add("the sources are unknown: " + e.getMessage());
+        status.warn("the sources are unknown: " + e.getMessage());
       }
     }
   }

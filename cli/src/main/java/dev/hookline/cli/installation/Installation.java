@@ -27,6 +27,7 @@ import dev.hookline.secrets.OrganisationConfig;
 import dev.hookline.status.Component;
 import dev.hookline.status.Status;
 import dev.hookline.status.StatusReader;
+import dev.hookline.status.WorkerProbe;
 import dev.hookline.tables.UserTableMigrator;
 import java.net.URI;
 import java.nio.file.Path;
@@ -170,7 +171,12 @@ public record Installation(
   public Status status() {
     ClickHouseClient client = auditor().withTimeout(Duration.ofSeconds(10));
     return new StatusReader(Optional.of(gateway), admin, Optional.of(kafka), flink, client, worker)
-        .read();
+        .readWithSetup();
+  }
+
+  /** Tells the worker, if it responds, to look at once for changes that no event has caused. */
+  public void wakeWorker() {
+    worker.map(WorkerProbe::new).ifPresent(WorkerProbe::watermark);
   }
 
   /** Returns the Kafka, Flink and ClickHouse connections that the audit reads from. */

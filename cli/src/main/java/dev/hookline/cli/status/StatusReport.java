@@ -3,6 +3,7 @@ package dev.hookline.cli.status;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.hookline.application.Application;
 import dev.hookline.cli.LocalInstallation.LocalProcess;
 import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.Numbers;
@@ -11,11 +12,14 @@ import dev.hookline.status.Completeness;
 import dev.hookline.status.Component;
 import dev.hookline.status.Figure;
 import dev.hookline.status.Status;
+import dev.hookline.watermark.Stage;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -116,12 +120,10 @@ public record StatusReport(
     lines.add(
         "data        " + data.title() + (data.until() == null ? "" : ", until " + data.until()));
     lines.add("job         " + String.join(", ", status.jobState(), lag, checkpoint));
-    if (status.isUp(Component.CLICKHOUSE)) {
-      status
-          .application()
-          .statusRows()
-          .forEach((name, text) -> lines.add("%-11s %s".formatted(name, text)));
-    }
+    status
+        .stages(Stage.Kind.APPLICATION, Stage.ALL_ORGANISATIONS)
+        .filter(stage -> stage.org().equals(Stage.ALL_ORGANISATIONS))
+        .forEach(stage -> lines.add("%-11s %s".formatted(stage.name(), progressText(stage))));
     Map<String, List<String>> tasksByState = new TreeMap<>();
     status
         .workerTasks()
@@ -136,6 +138,12 @@ public record StatusReport(
       label = " ".repeat(label.length());
     }
     return lines;
+  }
+
+  private static String progressText(Stage stage) {
+    return stage.hasTime()
+        ? "complete until " + stage.completeUntil().truncatedTo(ChronoUnit.SECONDS)
+        : "progress unknown";
   }
 
   /**
@@ -195,7 +203,11 @@ public record StatusReport(
     result.put("lag_records", lag == null ? null : Long.valueOf(lag.longValue()));
     result.put("lag_seconds", status.figures().get(Figure.LAG_SECONDS));
     result.put("last_checkpoint_age_seconds", status.figures().get(Figure.CHECKPOINT_AGE_SECONDS));
-    result.setAll(status.application().statusFields());
+    result.setAll(
+        Application.load()
+            .statusFields(
+                Optional.of(installation.auditor())
+                    .filter(client -> status.isUp(Component.CLICKHOUSE))));
     result.set("last_delivery", json.valueToTree(organisations.lastDelivery()));
     organisations.hooks().stream()
         .map(HookCompleteness::json)

@@ -2,13 +2,12 @@ package dev.hookline.clients.clickhouse;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.util.JsonParserDelegate;
-import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.module.SimpleModule;
+import dev.hookline.clients.IsoTime;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Map;
@@ -39,14 +38,6 @@ final class RowMapper {
                   type.getName(),
                   e.getMessage()),
           e);
-    }
-  }
-
-  private static final class IsoTime extends JsonDeserializer<Instant> {
-    @Override
-    public Instant deserialize(JsonParser parser, DeserializationContext context)
-        throws IOException {
-      return Instant.parse(parser.getText());
     }
   }
 

@@ -26,7 +26,7 @@ public final class CatchUp {
   /** The interval at which a waiting caller should call {@link #poll}. */
   public static final Duration POLL_INTERVAL = Duration.ofMillis(250);
 
-  private static final int CHECKPOINTS = 2;
+  public static final int CHECKPOINTS = 2;
 
   private final JobProgress job;
   private final OffsetRanges offsets;

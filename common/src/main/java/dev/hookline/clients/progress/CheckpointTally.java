@@ -10,7 +10,7 @@ import dev.hookline.clients.flink.FlinkClient.CheckpointCount;
  * once more, and a standby answers from its own cache. So a reading is only compared with earlier
  * readings that have the same job start time.
  */
-final class CheckpointTally {
+public final class CheckpointTally {
 
   private CheckpointCount highest = new CheckpointCount(Long.MIN_VALUE, 0);
   private long total;
@@ -19,7 +19,7 @@ final class CheckpointTally {
    * Records a reading, and returns the number of checkpoints since the first reading. Checkpoints
    * that complete around a change of leader may be missed.
    */
-  synchronized long add(CheckpointCount count) {
+  public synchronized long add(CheckpointCount count) {
     if (count.submittedAt() != highest.submittedAt()) {
       highest = count;
     } else if (count.completed() > highest.completed()) {

@@ -55,6 +55,7 @@ final class FactsWait {
             .filter(worker -> Health.ofHttp(worker, "/livez").state() != Health.State.DOWN)
             .isPresent();
     if (hasWorker) {
+      installation.wakeWorker();
       try (Progress progress = terminal.progress("metrics")) {
         reading = facts.await(org, changedAt, timeout, Sleeper.SYSTEM, progress);
       }

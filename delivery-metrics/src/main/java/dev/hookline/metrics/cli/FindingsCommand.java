@@ -53,7 +53,7 @@ public final class FindingsCommand extends JsonCommand {
     Map<String, String> filter = Map.of("org", org, "service", service, "team", team);
     org = FilterOptions.parse(installation, filter).org();
     FactProgress.Reading facts = new FactProgress(analyst).read().of(org);
-    facts.warnings(/* withErrors= */ false).forEach(warning -> terminal.log("warning: " + warning));
+    facts.warnings().forEach(warning -> terminal.log("warning: " + warning));
     if (refresh) {
       new FindingStore(installation.requireWriter()).update(org, facts.now());
     }

@@ -110,7 +110,7 @@ public enum ReadOperation {
                       clickhouse, org, arguments.getOrDefault("q", ""), filter.zone(), now));
         };
     ArrayNode warnings = answer.withArrayProperty("warnings");
-    facts.warnings(/* withErrors= */ false).forEach(warnings::add);
+    facts.warnings().forEach(warnings::add);
     return answer.put("org", org);
   }
 

@@ -7,7 +7,6 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hookline.factstore.FactProgress;
 import dev.hookline.panels.Panel;
 import dev.hookline.panels.PanelHeader;
-import dev.hookline.panels.PeopleVisibility;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -45,10 +44,7 @@ public final class HtmlReport {
    */
   public static String of(PanelReader reader, PanelFilter filter) {
     List<String> staleDataWarnings =
-        new FactProgress(reader.clickhouse())
-            .read()
-            .of(filter.org())
-            .warnings(reader.people() == PeopleVisibility.VISIBLE);
+        new FactProgress(reader.clickhouse()).read().of(filter.org()).warnings();
     Map<String, List<PanelHeader>> pages = PanelHeader.byPage(Panels.all().values());
     pages.keySet().retainAll(PAGES);
     Map<String, PanelResult> tables = new LinkedHashMap<>();

@@ -21,20 +21,12 @@ class PipelineCommandsIT extends AuditedInstallation {
         """
         INSERT INTO fact_progress (org, current_at)
         VALUES ('', '2026-01-05 10:00:00'), ('busy', '2026-01-05 10:00:00')""");
-    String quietIsCurrent = "INSERT INTO fact_progress SELECT 'quiet', now64(3)";
-    database.run(quietIsCurrent);
 
-    assertThat(commands.run("status").out())
-        .containsPattern("current until 2026-01-05T10:00:00Z, .+ ago; organisations behind: 1\n")
-        .containsPattern(
-            "The metrics of busy are .+ behind: they may lack events since 2026-01-05T10:00:00Z")
-        .doesNotContain("quiet");
-    database.run(quietIsCurrent);
+    database.run("INSERT INTO fact_progress SELECT 'quiet', now64(3)");
     JsonNode json = new ObjectMapper().readTree(commands.run("status", "--json").out());
     assertThat(json.get("facts_behind").toString())
         .isEqualTo("{\"busy\":\"2026-01-05T10:00:00Z\"}");
     assertThat(json.get("facts_current_at").asText()).isEqualTo("2026-01-05T10:00:00Z");
-    assertThat(json.get("problems").toString()).contains("The metrics of busy are");
   }
 
   @Test

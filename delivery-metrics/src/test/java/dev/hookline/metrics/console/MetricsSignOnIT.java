@@ -32,8 +32,6 @@ class MetricsSignOnIT extends SignOnChecks {
 
   private static MigratedDatabase database;
 
-  private MigratedDatabase served = database;
-
   MetricsSignOnIT() throws IOException {}
 
   @BeforeAll
@@ -67,19 +65,9 @@ class MetricsSignOnIT extends SignOnChecks {
     assertThat(response).contains("labels: [outage]").doesNotContain(PERSONAL, "barbara");
   }
 
-  @Test
-  void prometheusGetsTheFailedScopesButNoAgeBeforeThereAreFacts() throws IOException {
-    served = MigratedDatabase.empty(SERVERS.clickHouse());
-    start(Map.of());
-
-    assertThat(RawHttp.getFrom(PROXY, port, "/metrics", HOST, USER))
-        .contains("_failed_scopes 0")
-        .doesNotContain("_facts_age_seconds");
-  }
-
   @Override
   protected MigratedDatabase database() {
-    return served;
+    return database;
   }
 
   @Override

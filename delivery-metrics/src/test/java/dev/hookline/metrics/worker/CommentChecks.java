@@ -100,7 +100,7 @@ abstract class CommentChecks extends DeliveryRuleFixture {
     shipped("live-on-github", "live-on-gitlab", "live-on-jira", "weekly-digest");
     // The second configuration is that of a user whose file lacks these destinations.
     for (var config : List.of(shippedConfig(Map.of()), config("slack"))) {
-      try (RuleRunner runner = new RuleRunner(config, table.outbox, List::of)) {
+      try (RuleRunner runner = runner(config, List::of)) {
         runner.runOnce();
         assertThat(runner.statuses()).extracting(RuleStatus::state).containsOnly("off");
         assertThat(runner.statuses())

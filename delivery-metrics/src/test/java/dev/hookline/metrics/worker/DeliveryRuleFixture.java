@@ -109,7 +109,7 @@ abstract class DeliveryRuleFixture extends RuleFixture {
     WorkerConfig config = shippedConfig(variables);
     if (shippedRunner == null || !variables.equals(runnerVariables)) {
       stopRunner();
-      shippedRunner = new RuleRunner(config, table.outbox, List::of);
+      shippedRunner = runner(config, List::of);
       runnerVariables = Map.copyOf(variables);
     }
     shippedRunner.runOnce();

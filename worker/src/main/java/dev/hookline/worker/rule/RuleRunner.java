@@ -5,6 +5,7 @@ import dev.hookline.alerts.DestinationConfig;
 import dev.hookline.alerts.RuleException;
 import dev.hookline.alerts.RuleQuery;
 import dev.hookline.application.UpdateInProgressException;
+import dev.hookline.clients.changes.FeedPosition;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.ClickHouseException;
 import dev.hookline.clients.clickhouse.Sql;
@@ -14,13 +15,14 @@ import dev.hookline.outbox.Outbox;
 import dev.hookline.outbox.OutboxException;
 import dev.hookline.status.RecoveryState;
 import dev.hookline.status.StoredLosses;
-import dev.hookline.tables.TableProgress;
-import dev.hookline.tables.TableState;
 import dev.hookline.task.PeriodicTask;
+import dev.hookline.watermark.SharedFeed;
+import dev.hookline.watermark.Stage;
+import dev.hookline.watermark.Watermark;
+import dev.hookline.worker.WatermarkReader;
 import dev.hookline.worker.WorkerConfig;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -31,7 +33,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -43,8 +44,10 @@ import org.slf4j.LoggerFactory;
 public final class RuleRunner implements PeriodicTask {
   private static final Logger LOG = LoggerFactory.getLogger(RuleRunner.class);
 
-  /** A rule that needs complete data runs less often. After this time it is reported as waiting. */
-  private static final Duration REPORT_WAITING_AFTER = Duration.ofMinutes(3);
+  /** A rule that needs complete data waits for a stage that lags by more than this. */
+  private static final Duration MAX_LAG = Duration.ofMinutes(3);
+
+  private static final List<String> ORGANISATION_TABLES = List.of("events_by_hour", "hook_checks");
 
   /**
    * Selects the organisations whose data is incomplete, with the reason. Only reconciliation
@@ -61,13 +64,14 @@ public final class RuleRunner implements PeriodicTask {
   private final WorkerConfig config;
   private final Outbox outbox;
   private final ClickHouseClient clickhouse;
-  private final CompletenessTracker completeness;
-  private final TableBarrier tables;
+  private final SharedFeed feed;
+  private final WatermarkReader stages;
   private final Map<Path, RuleQuery> queries = new HashMap<>();
   private final Map<Path, Map<String, RuleStatus>> statusesByOrganisation = new HashMap<>();
   private final Map<RuleQuery, Map<String, RuleInputs>> lastInputs = new HashMap<>();
   private final Map<RuleQuery, Map<String, Instant>> lastCompleteRuns = new HashMap<>();
   private List<String> organisations = List.of();
+  private FeedPosition organisationsReadAt = FeedPosition.START;
   private volatile Map<Path, RuleStatus> statuses = Map.of();
 
   /**
@@ -78,12 +82,12 @@ public final class RuleRunner implements PeriodicTask {
   public record RuleStatus(String rule, String state, String detail) {}
 
   /** Creates a runner without connecting to any server. */
-  public RuleRunner(WorkerConfig config, Outbox outbox, Supplier<List<TableProgress>> progress) {
+  public RuleRunner(WorkerConfig config, Outbox outbox, SharedFeed feed, WatermarkReader stages) {
     this.config = config;
     this.outbox = outbox;
     clickhouse = config.clickhouse().auditor();
-    completeness = new CompletenessTracker(config, outbox, clickhouse, Clock.systemUTC());
-    tables = new TableBarrier(clickhouse, progress);
+    this.feed = feed;
+    this.stages = stages;
   }
 
   /**
@@ -122,15 +126,14 @@ public final class RuleRunner implements PeriodicTask {
   }
 
   /**
-   * One run of all rules. It queries the organisations, the tables' versions and the completeness
-   * once, and only if a rule needs them.
+   * One run of all rules. It reads the change feed and the watermark once, and only if a rule needs
+   * them.
    */
   private final class Round {
     private final Set<String> names = new HashSet<>();
-    private boolean hasOrganisations;
+    private @Nullable FeedPosition position;
+    private @Nullable Watermark watermark;
     private boolean hasLostData;
-    private @Nullable Map<String, String> tableVersions;
-    private final Map<String, Optional<Instant>> completeUntil = new HashMap<>();
     private @Nullable Map<String, String> incomplete;
 
     RuleStatus run(Path file) {
@@ -171,9 +174,10 @@ public final class RuleRunner implements PeriodicTask {
     private RuleStatus runForEachOrganisation(Path file) {
       RuleQuery query = queries.get(file);
       AlertRule rule = query.rule();
-      if (!hasOrganisations && rule.org().isEmpty()) {
+      position = position == null ? feed.get() : position;
+      if (rule.org().isEmpty() && position.hasChanged(organisationsReadAt, ORGANISATION_TABLES)) {
         organisations = RuleQuery.organisations(clickhouse, organisations);
-        hasOrganisations = true;
+        organisationsReadAt = position;
       }
       Map<String, RuleStatus> previous =
           statusesByOrganisation.computeIfAbsent(file, first -> new HashMap<>());
@@ -190,52 +194,67 @@ public final class RuleRunner implements PeriodicTask {
     }
 
     private RuleStatus runIfComplete(RuleQuery query, String org, @Nullable RuleStatus previous) {
-      if (completeUntil.isEmpty()) {
-        completeness.poll();
+      AlertRule rule = query.rule();
+      RuleInputs newest = RuleInputs.of(query, position, feed.completeUntil(position.readAt()));
+      if (running(rule).equals(previous)
+          && stages.job().lag().isEmpty()
+          && newest.equals(lastInputsOf(query).get(org))) {
+        return previous;
       }
-      String name = query.rule().name();
-      Optional<Instant> until = completeUntil.computeIfAbsent(org, completeness::advance);
-      if (until.isEmpty()) {
-        boolean ranRecently =
-            completeness.last(org).plus(REPORT_WAITING_AFTER).isAfter(Instant.now());
-        return ranRecently && previous != null
-            ? previous
-            : new RuleStatus(name, "waiting", "for " + completeness.waitingFor(org));
-      }
-      if (incomplete == null) {
+      if (watermark == null) {
         Map<String, String> reasons = new HashMap<>();
         clickhouse.forEachRow(
             Sql.of(INCOMPLETE),
             row -> reasons.put(row.path("org").asText(), row.path("reason").asText()));
-        tables.poll();
+
         hasLostData =
             StoredLosses.read(clickhouse).isOpen()
                 || RecoveryState.read(clickhouse) != RecoveryState.RECOVERED;
         incomplete = reasons;
+        watermark = stages.read();
       }
       if (hasLostData) {
-        return new RuleStatus(name, "waiting", "for 'hookline recover' to repair a loss");
+        return waiting(rule, "for 'hookline recover' to repair a loss");
       }
-      tables.add(org, until.get());
-      return Optional.ofNullable(incomplete.get(org))
-          .or(() -> completeness.failedWork(org).map(work -> "for " + work))
-          .map(reason -> new RuleStatus(name, "waiting", reason))
-          .orElseGet(() -> runAfterTables(query, org, until.get()));
+      Instant until = Instant.MAX;
+      for (Stage stage : watermark.stagesOf(org)) {
+        if (isReadBy(query, stage)) {
+          Optional<String> obstacle = obstacle(stage);
+          if (obstacle.isPresent()) {
+            return waiting(
+                rule, "for the stage '%s'. %s".formatted(stage.name(), obstacle.get()).strip());
+          }
+          until = Collections.min(List.of(until, stage.completeUntil()));
+        }
+      }
+      return incomplete.containsKey(org)
+          ? waiting(rule, incomplete.get(org))
+          : runOncePerTime(query, org, until);
     }
 
-    /** Runs the rule once for each marker that has passed all the users' tables that it reads. */
-    private RuleStatus runAfterTables(RuleQuery query, String org, Instant inViews) {
+    /** No rule waits for the audit, or for a table that it is known not to read. */
+    private boolean isReadBy(RuleQuery query, Stage stage) {
+      return stage.kind() != Stage.Kind.AUDIT
+          && watermark.tables().stream()
+              .noneMatch(
+                  table -> table.name().equals(stage.name()) && !query.mayRead(table.word()));
+    }
+
+    /**
+     * Returns why a rule must wait for a stage. The text is empty if the stage has only just
+     * started.
+     */
+    private Optional<String> obstacle(Stage stage) {
+      if (!stage.failure().isEmpty()) {
+        return Optional.of(stage.failure());
+      }
+      boolean isTooOld = !stage.lag().isEmpty() && watermark.ageOf(stage).compareTo(MAX_LAG) > 0;
+      return stage.hasTime() && !isTooOld ? Optional.empty() : Optional.of(stage.lag());
+    }
+
+    private RuleStatus runOncePerTime(RuleQuery query, String org, Instant until) {
       Map<String, Instant> lastRuns =
           lastCompleteRuns.computeIfAbsent(query, first -> new HashMap<>());
-      Instant until = inViews;
-      for (TableState table : tables.inputsOf(query)) {
-        Instant inTable = tables.completeUntil(table, org);
-        if (inTable.equals(Instant.MIN)) {
-          String step = table.hasSchedule() ? "for the next refresh of " : "for the rows of ";
-          return new RuleStatus(query.rule().name(), "waiting", step + table.name());
-        }
-        until = Collections.min(List.of(until, inTable));
-      }
       // Against an unchanged table, a condition on now() would report events that only wait.
       if (until.equals(lastRuns.get(org))) {
         return running(query.rule());
@@ -249,11 +268,8 @@ public final class RuleRunner implements PeriodicTask {
 
     private RuleStatus insert(RuleQuery query, String org, Instant until) {
       AlertRule rule = query.rule();
-      if (tableVersions == null) {
-        tableVersions = RuleInputs.tableVersions(clickhouse);
-      }
-      RuleInputs inputs = RuleInputs.of(query, tableVersions, until);
-      Map<String, RuleInputs> last = lastInputs.computeIfAbsent(query, first -> new HashMap<>());
+      RuleInputs inputs = RuleInputs.of(query, position, until);
+      Map<String, RuleInputs> last = lastInputsOf(query);
       try {
         if (!inputs.equals(last.get(org))) {
           Instant newestCause = rule.needsCompleteData() ? until : Instant.now();
@@ -270,11 +286,19 @@ public final class RuleRunner implements PeriodicTask {
         }
         return running(rule);
       } catch (UpdateInProgressException e) {
-        return new RuleStatus(rule.name(), "waiting", e.getMessage());
+        return waiting(rule, e.getMessage());
       } catch (RuleException e) {
         return new RuleStatus(rule.name(), "broken", e.getMessage());
       }
     }
+  }
+
+  private Map<String, RuleInputs> lastInputsOf(RuleQuery query) {
+    return lastInputs.computeIfAbsent(query, first -> new HashMap<>());
+  }
+
+  private static RuleStatus waiting(AlertRule rule, String detail) {
+    return new RuleStatus(rule.name(), "waiting", detail);
   }
 
   private static List<Message> causedSince(Instant start, List<Message> messages) {
@@ -285,10 +309,5 @@ public final class RuleRunner implements PeriodicTask {
 
   private static RuleStatus running(AlertRule rule) {
     return new RuleStatus(rule.name(), "running", "sends to " + rule.destination());
-  }
-
-  @Override
-  public void close() {
-    completeness.close();
   }
 }

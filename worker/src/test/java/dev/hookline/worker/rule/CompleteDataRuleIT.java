@@ -9,16 +9,11 @@ import dev.hookline.outbox.TestOutbox;
 import dev.hookline.status.RecoveryState;
 import dev.hookline.tables.TableUpdater;
 import dev.hookline.tables.typed.OrdersTable;
-import dev.hookline.worker.WorkerConfig;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicReference;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -61,11 +56,11 @@ class CompleteDataRuleIT extends RuleFixture {
             new KafkaProducer<>(access, new ByteArraySerializer(), new ByteArraySerializer())) {
       TestOutbox.createTopic(kafka);
       table.outbox.insert(List.of(Message.of(TestOutbox.event("review", new byte[1]))));
-      awaitDetail(runner, 1, "for events in the outbox to reach Kafka");
+      awaitDetail(runner, 1, "The outbox has events");
       long offset =
           producer.send(new ProducerRecord<>(Topics.WEBHOOK_EVENTS, new byte[1])).get().offset();
       table.database.update("DELETE FROM outbox WHERE rule = ''");
-      awaitDetail(runner, 1, "for the job to read Kafka");
+      awaitDetail(runner, 1, "The job has not read");
       kafka
           .alterConsumerGroupOffsets(
               "hookline-job",
@@ -79,7 +74,7 @@ class CompleteDataRuleIT extends RuleFixture {
       awaitRun(runner);
     }
     assertThat(table.rows("org")).containsExactly(org);
-    assertMarkersAdvanceAfterTheClockWasAhead();
+
     assertRulesWaitForTheUsersTables();
   }
 
@@ -91,12 +86,12 @@ class CompleteDataRuleIT extends RuleFixture {
     TableUpdater updater = new TableUpdater(database.writer(), Runnable::run, Runnable::run);
     String unpaid = "-- complete: true\n" + VALID.replace("'c'", "'unpaid'") + " WHERE (%s) = 0";
     table.database.update("DELETE FROM outbox");
-    try (RuleRunner runner = new RuleRunner(config("slack"), table.outbox, updater::progress)) {
+    try (RuleRunner runner = runner(config("slack"), updater::progress)) {
       updater.poll();
       database.run("SYSTEM WAIT VIEW migrated_own.paid");
       orders.store("payment", "{}");
       rule("mine", unpaid.formatted("SELECT count() FROM migrated_own.orders"));
-      awaitDetail(runner, 1, "for the rows of migrated_own.orders");
+      awaitDetail(runner, 1, "for the stage 'migrated_own.orders'");
       eventually(
           () -> {
             updater.poll();
@@ -104,7 +99,7 @@ class CompleteDataRuleIT extends RuleFixture {
           });
 
       rule("mine", unpaid.formatted("SELECT sum(n) FROM `migrated_own`.`paid`"));
-      awaitDetail(runner, 1, "for the next refresh of migrated_own.paid");
+      awaitDetail(runner, 1, "for the stage 'migrated_own.paid'");
       eventually(
           () -> {
             database.run("SYSTEM REFRESH VIEW migrated_own.paid");
@@ -115,31 +110,8 @@ class CompleteDataRuleIT extends RuleFixture {
       assertThat(table.rows("text")).isEmpty();
 
       RecoveryState.UNFINISHED.store(database.writer());
+      rule("mine", unpaid.formatted("1"));
       awaitDetail(runner, 1, "for 'hookline recover'");
-    }
-  }
-
-  private void assertMarkersAdvanceAfterTheClockWasAhead() {
-    WorkerConfig config = config("slack");
-    AtomicReference<Duration> offset = new AtomicReference<>();
-    AtomicInteger checkpoints = new AtomicInteger();
-    try (CompletenessTracker tracker =
-        new CompletenessTracker(
-            config,
-            table.outbox,
-            config.clickhouse().auditor(),
-            () -> Instant.now().plus(offset.get()))) {
-      for (Duration next : List.of(Duration.ofDays(2), Duration.ZERO)) {
-        offset.set(next);
-        eventually(
-            () -> {
-              flink.stub(
-                  "/jobs/j/checkpoints",
-                  "{\"counts\":{\"completed\":" + checkpoints.incrementAndGet() + "}}");
-              tracker.poll();
-              assertThat(tracker.advance(org)).isPresent();
-            });
-      }
     }
   }
 }

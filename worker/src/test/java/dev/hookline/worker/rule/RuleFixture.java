@@ -4,8 +4,12 @@ import static dev.hookline.outbox.TestOutbox.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.hookline.clients.flink.FlinkClient;
+import dev.hookline.clients.kafka.KafkaConfig;
+import dev.hookline.config.KafkaAccess;
 import dev.hookline.config.Settings;
 import dev.hookline.contract.EventIdentity;
+import dev.hookline.outbox.OutboxEvents;
 import dev.hookline.outbox.TestOutbox;
 import dev.hookline.provider.Bodies;
 import dev.hookline.schema.MigratedDatabase;
@@ -14,14 +18,19 @@ import dev.hookline.simulator.organisation.SimulatedRepository;
 import dev.hookline.simulator.organisation.User;
 import dev.hookline.simulator.organisation.Webhook;
 import dev.hookline.standalone.servers.ServerType;
+import dev.hookline.tables.TableProgress;
 import dev.hookline.testsupport.docs.Checkout;
 import dev.hookline.testsupport.junit.ServersExtension;
 import dev.hookline.testsupport.junit.StubServer;
+import dev.hookline.watermark.JobTracker;
+import dev.hookline.watermark.SharedFeed;
+import dev.hookline.worker.WatermarkReader;
 import dev.hookline.worker.WorkerConfig;
 import dev.hookline.worker.rule.RuleRunner.RuleStatus;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -29,6 +38,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -73,6 +83,17 @@ public abstract class RuleFixture {
 
   protected String clickHouseUrl = STACK.clickHouse().httpUrl();
   private int checkpoint;
+  private long nanos;
+
+  /** Each look at its clock finds that a minute has passed, so it and the feed are always due. */
+  @AutoClose
+  private final JobTracker job =
+      new JobTracker(
+          new KafkaConfig(STACK.kafka().bootstrapServers(), KafkaAccess.NONE),
+          new FlinkClient(flink.base()),
+          () -> OutboxEvents.mayExist(table.database),
+          Clock.systemUTC(),
+          this::aMinuteLater);
 
   protected RuleFixture() throws IOException {}
 
@@ -101,7 +122,21 @@ public abstract class RuleFixture {
   }
 
   protected RuleRunner runner(String template) {
-    return new RuleRunner(config(template), table.outbox, List::of);
+    return runner(config(template), List::of);
+  }
+
+  protected RuleRunner runner(WorkerConfig config, Supplier<List<TableProgress>> tables) {
+    SharedFeed feed = new SharedFeed(database.writer(), job, this::aMinuteLater);
+    return new RuleRunner(
+        config,
+        table.outbox,
+        feed,
+        new WatermarkReader(job, feed, config.clickhouse().auditor(), tables));
+  }
+
+  private long aMinuteLater() {
+    nanos += Duration.ofMinutes(1).toNanos();
+    return nanos;
   }
 
   protected WorkerConfig config(String template) {
@@ -153,7 +188,7 @@ public abstract class RuleFixture {
   }
 
   protected void awaitDetail(RuleRunner runner, int checkpointsPerRun, String expected) {
-    eventually(() -> assertThat(detail(runner, checkpointsPerRun)).startsWith(expected));
+    eventually(() -> assertThat(detail(runner, checkpointsPerRun)).contains(expected));
   }
 
   /** After enough runs for the marker to pass every step that is not blocked. */
@@ -161,6 +196,7 @@ public abstract class RuleFixture {
     for (int run = 0; run < 3; run++) {
       checkpoint += checkpointsPerRun;
       flink.stub("/jobs/j/checkpoints", "{\"counts\":{\"completed\":" + checkpoint + "}}");
+      job.runOnce();
       runner.runOnce();
     }
     return runner.statuses().get(0).detail();
