@@ -76,10 +76,22 @@ public final class InstallationMigrator {
   }
 
   private static void completeErasures(Installation installation) {
+    ClickHouseClient client = migrationClient(installation);
+    if (hasDatabase(client)) {
+      RowRewrite.completeCommitted(client);
+    }
+  }
+
+  /** Also returns false if ClickHouse is unavailable, which the migration reports with advice. */
+  private static boolean hasDatabase(ClickHouseClient client) {
     try {
-      RowRewrite.completeCommitted(migrationClient(installation));
+      client.execute(Sql.of("SELECT 1"));
+      return true;
     } catch (ClickHouseException e) {
-      // There is no database yet, or else the migration reports the cause with its advice.
+      if (e.isRejected() && e.code() != ClickHouseException.UNKNOWN_DATABASE) {
+        throw e;
+      }
+      return false;
     }
   }
 

@@ -7,8 +7,10 @@ import static org.awaitility.Awaitility.await;
 import dev.hookline.cli.CommandRun;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.ClickHouseException;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.clients.kafka.WebhookLog;
+import dev.hookline.maintenance.table.MergeTreeTable;
 import dev.hookline.standalone.servers.Password;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
@@ -17,6 +19,7 @@ import dev.hookline.status.RecoveryState;
 import dev.hookline.status.Status;
 import dev.hookline.testsupport.docs.Checkout;
 import dev.hookline.testsupport.junit.ServersExtension;
+import dev.hookline.testsupport.proxy.ClickHouseProxy;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -110,6 +113,36 @@ class InstallationMigratorIT {
     Status status = installation.status();
     assertThat(Completeness.of(status).title()).isEqualTo("ClickHouse has lost data");
     assertThat(status.problems()).anyMatch(line -> line.contains("recover --backup"));
+  }
+
+  @Test
+  void migratesOnlyAfterItHasCompletedAnInterruptedErasure() throws Exception {
+    Installation installation = withPrefix("erasure.");
+    InstallationMigrator.apply(installation);
+    ClickHouseClient writer = installation.requireWriter();
+    String create = "CREATE TABLE %s ENGINE = MergeTree ORDER BY tuple() AS SELECT %s";
+    writer.execute(Sql.of(create.formatted("own", "'ann' AS login")));
+    String uuid = MergeTreeTable.all(writer).get("own").uuid().replace("-", "");
+    String staging = "erase_0123456789ab_" + uuid;
+    writer.execute(Sql.of(create.formatted(staging + "_copies", "'erased' AS login")));
+    writer.execute(
+        Sql.of(create.formatted(staging + "_journal", "'ann' AS login, 'all' AS erase_partition")));
+
+    try (ClickHouseProxy proxy = new ClickHouseProxy(clickHouse.httpUrl())) {
+      proxy.beforeRequest(
+          sql -> {
+            if (sql.contains("MOVE PARTITION")) {
+              throw new IllegalStateException("an outage");
+            }
+          });
+      Map<String, String> environment = environment("erasure.");
+      environment.put("HOOKLINE_CLICKHOUSE", proxy.address().toString());
+      assertThatThrownBy(() -> InstallationMigrator.apply(Installations.of(environment)))
+          .isInstanceOf(ClickHouseException.class);
+    }
+    InstallationMigrator.apply(installation);
+
+    assertThat(writer.strings(Sql.of("SELECT login FROM own"))).containsExactly("erased");
   }
 
   @Test

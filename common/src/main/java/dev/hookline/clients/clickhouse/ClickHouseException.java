@@ -26,6 +26,9 @@ public final class ClickHouseException extends HooklineException {
   /** The error code if the statement names a table or view that does not exist. */
   public static final int UNKNOWN_TABLE = 60;
 
+  /** The error code if the client's database, or one that the statement names, does not exist. */
+  public static final int UNKNOWN_DATABASE = 81;
+
   /** The error code if the statement ran longer than {@code max_execution_time}. */
   public static final int TIMEOUT_EXCEEDED = 159;
 
