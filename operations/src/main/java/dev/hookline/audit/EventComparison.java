@@ -18,6 +18,7 @@ import dev.hookline.contract.JsonBody;
 import dev.hookline.contract.MalformedBodyException;
 import dev.hookline.contract.RecordCodec;
 import dev.hookline.contract.RejectReason;
+import dev.hookline.provider.NormalizedEvent.Payload;
 import dev.hookline.schema.objects.RowBinary;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -46,10 +47,7 @@ final class EventComparison {
   static final int SLICE_RECORDS = 500_000;
 
   /** An identity without a row can count twice if this many others lie between its records. */
-  private static final int MAX_SOUGHT = 50_000;
-
-  /** The size of the largest body that is stored. For a larger body, {@code payload} is NULL. */
-  private static final int MAX_STORED_BYTES = 1024 * 1024;
+  static final int MAX_SOUGHT = 50_000;
 
   private static final byte[] JSON = ContentType.JSON.wireName().getBytes(UTF_8);
 
@@ -218,7 +216,7 @@ final class EventComparison {
   /** The payload is the record's JSON, form-decoded if necessary, with U+FFFD for invalid UTF-8. */
   private static boolean hasPayload(ConsumerRecord<byte[], byte[]> record, long payload) {
     byte[] body = record.value();
-    if (body == null || body.length > MAX_STORED_BYTES) {
+    if (body == null || body.length > Payload.MAX_STORED_BYTES) {
       return payload == StoredSlice.NO_PAYLOAD;
     }
     if (Arrays.equals(header(record, Headers.CONTENT_TYPE), JSON) && payload == checksum(body)) {

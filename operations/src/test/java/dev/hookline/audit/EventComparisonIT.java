@@ -97,6 +97,17 @@ class EventComparisonIT extends AuditedLog {
   }
 
   @Test
+  void afterALargeLossOnlyAManualAuditStillLooksForTheRowsOfRedeliveries() throws Exception {
+    int lost = EventComparison.MAX_SOUGHT;
+    send(IntStream.range(0, lost).mapToObj(n -> "e" + n).toArray(String[]::new));
+    send("older");
+    store("older@-3");
+
+    assertThat(compare(AuditScope.Kind.FULL, lost).lost()).isEqualTo(lost);
+    assertThat(compare(AuditScope.Kind.NEW, lost).lost()).isEqualTo(lost + 1);
+  }
+
+  @Test
   void recordsThatExpireDuringAManualAuditAreLeftOut() throws Exception {
     send("a", "b");
     store("a@0", "b@1");
