@@ -7,13 +7,22 @@ import dev.hookline.audit.AuditLog;
 import dev.hookline.audit.AuditReport;
 import dev.hookline.audit.AuditedLog;
 import dev.hookline.audit.ContinuousAudit;
+import dev.hookline.standalone.servers.LoopbackPort;
+import dev.hookline.testsupport.junit.Thorough;
+import dev.hookline.worker.Worker;
+import dev.hookline.worker.WorkerConfig;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests the audits with their check of the facts. No worker runs, so the facts are behind at first.
@@ -81,6 +90,45 @@ class FactCheckIT extends AuditedLog {
             writer(), Optional.of(new SampledFactCheck(store)), Duration.ofDays(1), 100)) {
       assertThat(audit.poll()).isEmpty();
       assertThat(audit.poll().orElseThrow().failedFields()).containsExactly("fact_difference");
+    }
+  }
+
+  @Test
+  @Thorough
+  @SuppressWarnings("try")
+  void theWorkersContinuousAuditChecksTheFacts(@TempDir Path directory) throws Exception {
+    String settings =
+        """
+        listen: 127.0.0.1:%d
+        kafka: {bootstrapServers: "%s"}
+        flink: %s
+        clickhouse: {url: "%s", database: %s, analystPassword: "%s", writerPassword: "%s"}
+        audit: {interval: 10s}
+        """
+            .formatted(
+                LoopbackPort.free(),
+                STACK.kafka().bootstrapServers(),
+                flinkAddress(),
+                STACK.clickHouse().httpUrl(),
+                database.name(),
+                STACK.clickHouse().analystPassword(),
+                STACK.clickHouse().writerPassword());
+    Path file = Files.writeString(directory.resolve("worker.yaml"), settings);
+    run("INSERT INTO issues (org, source, repo_id, id) VALUES ('acme', 'github', 7, 1)");
+    commit(0, 0); // leaves nothing to audit until the wrong fact is there
+
+    try (Worker worker = new Worker(WorkerConfig.load(file, Map.of()), Map.of())) {
+      // The row needs the worker's own id, because it repairs another writer's rows at once.
+      String ownId = "SELECT writer FROM fact_issues";
+      Awaitility.await().atMost(TIMEOUT).until(() -> !database.lines(ownId).isEmpty());
+      run(
+          "INSERT INTO fact_teams (org, scope, row_id, version, writer) VALUES ('acme', 'teams', 1, 1, %s)"
+              .formatted(database.lines(ownId).get(0)));
+      commit(5, 2);
+
+      String differences = "SELECT fact_difference FROM v_audits WHERE accepted > 0 LIMIT 1";
+      Awaitility.await().atMost(TIMEOUT).until(() -> !database.lines(differences).isEmpty());
+      assertThat(database.lines(differences)).containsExactly("1");
     }
   }
 
