@@ -132,18 +132,8 @@ public record AuditReport(
     List<Example> all = new ArrayList<>(examples);
     all.addAll(timeout);
     result.examples().forEach(detail -> all.add(new Example(result.differing().field(), detail)));
-    return new AuditReport(
-        settled && result.unsettled().isEmpty(),
-        since,
-        offsets,
-        coverage,
-        findings,
-        aggregates,
-        views,
-        objects,
-        tables,
-        Optional.of(result),
-        all);
+    boolean isSettled = settled && result.unsettled().isEmpty();
+    return copy(isSettled, coverage, findings, tables, Optional.of(result), all);
   }
 
   /**
@@ -158,18 +148,7 @@ public record AuditReport(
     EventFindings all = findings.withLost(Math.max(findings.lost(), losses.events()));
     List<Example> explained = new ArrayList<>(examples);
     explained.add(0, new Example("lost", losses.summary()));
-    return new AuditReport(
-        settled,
-        since,
-        offsets,
-        coverage,
-        all,
-        aggregates,
-        views,
-        objects,
-        tables,
-        application,
-        explained);
+    return copy(settled, coverage, all, tables, application, explained);
   }
 
   /**
@@ -178,8 +157,26 @@ public record AuditReport(
    * @param isSettled whether the job had caught up
    */
   AuditReport withRemarks(List<Example> remarks, boolean isSettled) {
+    List<Example> all = Stream.concat(remarks.stream(), examples.stream()).toList();
+    return copy(isSettled, coverage, findings, tables, application, all);
+  }
+
+  /** Returns a copy with the comparison of the users' tables, and with the given coverage. */
+  AuditReport with(TableComparison compared, Coverage covered) {
+    List<Example> all = new ArrayList<>(examples);
+    compared.examples().forEach(detail -> all.add(new Example("table_difference", detail)));
+    return copy(settled, covered, findings, compared, application, all);
+  }
+
+  private AuditReport copy(
+      boolean settled,
+      Coverage coverage,
+      EventFindings findings,
+      TableComparison tables,
+      Optional<AuditCheck.Result> application,
+      List<Example> examples) {
     return new AuditReport(
-        isSettled,
+        settled,
         since,
         offsets,
         coverage,
@@ -189,25 +186,7 @@ public record AuditReport(
         objects,
         tables,
         application,
-        Stream.concat(remarks.stream(), examples.stream()).toList());
-  }
-
-  /** Returns a copy with the comparison of the users' tables, and with the given coverage. */
-  AuditReport with(TableComparison compared, Coverage covered) {
-    List<Example> all = new ArrayList<>(examples);
-    compared.examples().forEach(detail -> all.add(new Example("table_difference", detail)));
-    return new AuditReport(
-        settled,
-        since,
-        offsets,
-        covered,
-        findings,
-        aggregates,
-        views,
-        objects,
-        compared,
-        application,
-        all);
+        examples);
   }
 
   public enum Verdict {
