@@ -35,16 +35,17 @@ final class StateSql implements AggregateSql {
       "NOT ${is_marker} AND (SELECT count() FROM ${state} WHERE ${is_marker}) > 0";
 
   /**
-   * Describes each object as computed and as stored, by a tuple: whether it exists, the hash of its
-   * event, and the hashes and the ranks of its cells. It sorts the rows instead of merging them, so
-   * that the audit does not repeat the table's method. An object with a later event is left out,
-   * because the worker may not have added it.
+   * Describes each object as computed and as stored: whether it exists, the hash of its event, and
+   * the hashes and the ranks of its cells. It sorts the rows instead of merging them, so that the
+   * audit does not repeat the table's method. An object with a later event is left out, because the
+   * worker may not have added it.
    */
   private static final String COMPARISON =
       """
       SELECT count() FROM (
           SELECT _id, max(received_at) AS last_received,
-              (NOT argMax(_clears, _number), argMax(_event_hash, _number), ${newest_hashes}, ${highest_ranks}) AS computed
+              NOT argMax(_clears, _number) AS computed_exists, argMax(_event_hash, _number) AS computed_event,
+              ${newest_hashes} AS computed_hashes, ${highest_ranks} AS computed_ranks
           FROM (
               SELECT *, row_number() OVER (PARTITION BY _id ORDER BY _rank) AS _number FROM (
                   SELECT ${id} AS _id, tuple(${rank}) AS _rank, _clears, received_at, cityHash64(${event}) AS _event_hash,
@@ -52,21 +53,23 @@ final class StateSql implements AggregateSql {
                   FROM (${rows}) AS _stored))
           GROUP BY _id) AS _computed
       FULL JOIN (
-          SELECT ${id} AS _id, (bitAnd(${newest}, 1) = 0, cityHash64(${stored_event}), ${stored_hashes}, ${stored_ranks}) AS stored
+          SELECT ${id} AS _id, bitAnd(${newest}, 1) = 0 AS stored_exists, cityHash64(${stored_event}) AS stored_event,
+              ${stored_hashes} AS stored_hashes, ${stored_ranks} AS stored_ranks
           FROM ${state} FINAL PREWHERE ${objects} WHERE ${is_shown}) AS _state USING (_id)
-      WHERE last_received < {before:DateTime64(3, 'UTC')} AND (computed.1 OR stored.1) AND (${differs})""";
+      WHERE last_received < {before:DateTime64(3, 'UTC')} AND (computed_exists OR stored_exists) AND (${differs})""";
 
   /**
    * Whether an object's event, or a cell that is set with it, differs. A higher stored rank
-   * explains that, but only if the state does not claim to come from the same event.
+   * explains that, but only if the state does not claim to come from the same event. The event is
+   * the first cell.
    */
   private static final String EVENT_DIFFERS =
       """
-      (stored.1, stored.2, stored.3[1]) != (computed.1, computed.2, computed.3[1])
-          AND (stored.4[1] <= computed.4[1] OR (stored.1, stored.2) = (computed.1, computed.2))""";
+      (stored_exists, stored_event, stored_hashes[1]) != (computed_exists, computed_event, computed_hashes[1])
+          AND (stored_ranks[1] <= computed_ranks[1] OR (stored_exists, stored_event) = (computed_exists, computed_event))""";
 
   private static final String CELL_DIFFERS =
-      " OR stored.3[%d] != computed.3[%<d] AND stored.4[%<d] <= computed.4[%<d]";
+      " OR stored_hashes[%d] != computed_hashes[%<d] AND stored_ranks[%<d] <= computed_ranks[%<d]";
 
   /** One comparison sorts about this many rows. */
   private static final int SLICE_ROWS = 2_000_000;
