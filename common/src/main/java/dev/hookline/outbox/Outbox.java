@@ -95,16 +95,6 @@ public final class Outbox {
     database.update("DELETE FROM outbox_rule_starts WHERE rule = ?", rule);
   }
 
-  /** Returns whether any event of the gateway is still waiting to be sent to Kafka. */
-  public boolean hasEvents() {
-    return !database
-        .query(
-            "SELECT FROM outbox WHERE destination = ? AND due_at IS NOT NULL LIMIT 1",
-            row -> true,
-            Message.EVENTS)
-        .isEmpty();
-  }
-
   /** Replaces NUL characters by spaces, because PostgreSQL's text type cannot hold them. */
   static String withoutNul(String text) {
     return text.replace('\0', ' ');

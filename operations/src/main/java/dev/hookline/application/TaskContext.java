@@ -1,7 +1,7 @@
 package dev.hookline.application;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
-import dev.hookline.reconciler.AcceptedEventsWait;
+import dev.hookline.clients.progress.CatchUp;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -16,6 +16,7 @@ import java.util.function.Supplier;
  * @param gateway where the events that a task reads from an API are sent
  * @param importInterval between the starts of two imports of a connection without webhooks
  * @param journals the writable directory of the imports' journals; present if there are connections
+ * @param job waits until all accepted events are stored
  */
 public record TaskContext(
     boolean hasWriter,
@@ -23,4 +24,4 @@ public record TaskContext(
     URI gateway,
     Duration importInterval,
     Optional<Path> journals,
-    AcceptedEventsWait job) {}
+    CatchUp.Wait job) {}

@@ -9,7 +9,7 @@ import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.clients.kafka.OffsetRanges;
 import dev.hookline.clients.kafka.WebhookLog;
-import dev.hookline.clients.progress.JobBarrier;
+import dev.hookline.clients.progress.CatchUp;
 import dev.hookline.clients.progress.JobProgress;
 import dev.hookline.clients.progress.ProgressListener;
 import dev.hookline.clients.progress.WaitBudget;
@@ -26,18 +26,6 @@ import java.util.function.Consumer;
  * the users' tables, and runs the application's {@link AuditCheck}.
  */
 public final class Audit {
-
-  /** The job's maximum delay in writing a window: 5 s until it fires, and 1 s until the flush. */
-  static final Duration FIRING_AND_FLUSH = Duration.ofSeconds(6);
-
-  /** Selects counts that change with every write. */
-  private static final String COUNTS =
-      """
-      SELECT (SELECT count() FROM normalized_events WHERE ${in_range}) AS rows,
-          (SELECT count() FROM rejected_events WHERE topic = {topic:String} AND ${in_range}) AS rejected,
-          (SELECT sum(version) FROM internal_employee_windows) AS windows""";
-
-  private record Counts(long rows, long rejected, String windows) {}
 
   /** The report on the events, and ClickHouse's time when the job had caught up. */
   private record EventsResult(AuditReport report, Instant settledAt) {}
@@ -131,23 +119,15 @@ public final class Audit {
       OffsetRanges offsets = since.map(log::since).orElseGet(log::now);
       AuditScope scope =
           new AuditScope(offsets, since.isPresent() ? AuditScope.Kind.SINCE : AuditScope.Kind.FULL);
-      JobWaiter waiter =
-          new JobWaiter(
-              JobProgress.of(log, connections.flink()),
-              () -> counts(log, scope),
-              sleeper,
-              FIRING_AND_FLUSH,
-              progress);
+      JobProgress job = JobProgress.of(log, connections.flink());
       List<String> timeouts = new ArrayList<>();
-      if (!waits.spend((remaining, clock) -> waiter.await(offsets, remaining))) {
-        timeouts.add(waiter.reason());
-      }
+      await(CatchUp.withWindows(job, offsets, sleeper), waits).ifPresent(timeouts::add);
       Instant settledAt = now(clickHouse);
       // The newest objects may come from events that are not stored yet.
       Runnable awaitEvents =
           () -> {
             if (timeouts.isEmpty() && since.isEmpty() && AuditEngine.hasGrown(log, offsets)) {
-              awaitJobAgain(waits).ifPresent(timeouts::add);
+              await(new CatchUp(job, log.now(), sleeper), waits).ifPresent(timeouts::add);
             }
           };
       AuditReport report =
@@ -164,10 +144,9 @@ public final class Audit {
   }
 
   /** Returns what it was still waiting for, if it timed out. */
-  private Optional<String> awaitJobAgain(WaitBudget waits) {
+  private Optional<String> await(CatchUp catchUp, WaitBudget waits) {
     try {
-      return waits.spend(
-          (remaining, clock) -> JobBarrier.of(connections, remaining, clock, progress).await());
+      return waits.spend((remaining, clock) -> catchUp.await(remaining, progress));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw HooklineException.error("interrupted", e);
@@ -209,13 +188,5 @@ public final class Audit {
     String range = since.map(time -> " since " + time).orElse("");
     return new AuditReport.Example(
         "accepted", "the log holds no record" + range + ": nothing was compared");
-  }
-
-  /** Formats the row counts. Omits the count of hourly windows if Kafka has newer records. */
-  private String counts(WebhookLog log, AuditScope scope) {
-    boolean live = AuditEngine.hasGrown(log, scope.offsets());
-    Counts counts = clickHouse.one(scope.query(COUNTS), Counts.class);
-    return "%s rows, %s rejected%s"
-        .formatted(counts.rows(), counts.rejected(), live ? "" : ", windows " + counts.windows());
   }
 }

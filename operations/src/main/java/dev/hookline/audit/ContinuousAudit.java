@@ -304,15 +304,11 @@ public final class ContinuousAudit implements AutoCloseable {
     if (connections.flink().checkpoints().value().isEmpty()) {
       throw HooklineException.error("Flink does not report the job's checkpoints");
     }
-    JobWaiter waiter =
-        new JobWaiter(
-            JobProgress.of(log, connections.flink()),
-            () -> "",
-            sleeper,
-            Audit.FIRING_AND_FLUSH,
-            step -> {});
-    if (!waiter.await(offsets, JOB_TIMEOUT)) {
-      throw HooklineException.error(waiter.reason());
+    JobProgress job = JobProgress.of(log, connections.flink());
+    Optional<String> pending =
+        CatchUp.withWindows(job, offsets, sleeper).await(JOB_TIMEOUT, step -> {});
+    if (pending.isPresent()) {
+      throw HooklineException.error(pending.get());
     }
   }
 

@@ -6,6 +6,8 @@ import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.clients.clickhouse.SqlFiles;
 import dev.hookline.clients.kafka.OffsetRanges;
 import dev.hookline.clients.kafka.OffsetRanges.Range;
+import dev.hookline.clients.progress.CatchUp;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -25,6 +27,9 @@ public final class HourComparison {
 
   /** With more hours, a query filters by the first and the last instead of listing them. */
   private static final int MAX_LISTED_HOURS = 3_000;
+
+  /** The job's delay in writing a window: until it fires, and 1 s until the flush. */
+  private static final Duration FIRING_AND_FLUSH = CatchUp.FIRE_INTERVAL.plusSeconds(1);
 
   /** It must be spelled exactly as in the {@code by_hour} skip index. */
   private static final String EVENT_HOUR =
@@ -187,7 +192,7 @@ public final class HourComparison {
     if (first.differingCells == 0 || !deliveriesContinue.getAsBoolean()) {
       return first;
     }
-    Sleeper.SYSTEM.sleepOrFail(Audit.FIRING_AND_FLUSH);
+    Sleeper.SYSTEM.sleepOrFail(FIRING_AND_FLUSH);
     Summary second = clickHouse.one(query, Summary.class);
     if (Math.max(first.differingCells, second.differingCells) > MAX_CELLS) {
       return second;

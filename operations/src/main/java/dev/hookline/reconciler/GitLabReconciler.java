@@ -2,6 +2,7 @@ package dev.hookline.reconciler;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.gateway.OutgoingDelivery;
+import dev.hookline.clients.progress.CatchUp;
 import dev.hookline.provider.gitlab.GitLabProvider;
 import dev.hookline.reconciler.api.ApiException;
 import dev.hookline.reconciler.api.GitLabApi;
@@ -58,8 +59,7 @@ public final class GitLabReconciler {
    * @param job waits for events in flight before the comparison, because a delivery that timed out
    *     for GitLab may still be in Kafka
    */
-  public ReconcileResult run(List<String> projects, AcceptedEventsWait job)
-      throws InterruptedException {
+  public ReconcileResult run(List<String> projects, CatchUp.Wait job) throws InterruptedException {
     ping();
     Instant until = api.now().minus(GitHubDelivery.GRACE);
     job.await();
@@ -85,7 +85,7 @@ public final class GitLabReconciler {
    * @param cutoff the import leaves out events from this time on
    * @throws ApiException if a hook's log cannot be read now, but may be later
    */
-  public void runBeforeImport(Instant cutoff, AcceptedEventsWait job) throws InterruptedException {
+  public void runBeforeImport(Instant cutoff, CatchUp.Wait job) throws InterruptedException {
     job.await();
     for (GitLabHook hook : GitLabHook.find(api, org, List.of(), problems::add)) {
       GitHubHook.catchPermanentError(

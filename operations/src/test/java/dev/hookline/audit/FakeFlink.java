@@ -22,7 +22,7 @@ final class FakeFlink implements AutoCloseable {
         exchange -> {
           String body =
               exchange.getRequestURI().getPath().endsWith("/overview")
-                  ? "{\"jobs\":[{\"jid\":\"ab\",\"name\":\"n\",\"state\":\"RUNNING\",\"start-time\":1}]}"
+                  ? "{\"jobs\":[{\"jid\":\"ab\",\"name\":\"n\",\"state\":\"RUNNING\",\"start-time\":1,\"tasks\":{\"total\":1,\"running\":1}}]}"
                   : "{\"counts\":{\"completed\":" + checkpoints.incrementAndGet() + "}}";
           exchange.sendResponseHeaders(200, body.length());
           exchange.getResponseBody().write(body.getBytes(UTF_8));

@@ -17,8 +17,4 @@ public final class FakeSleeper implements Sleeper {
   public void sleep(Duration length) {
     nanos += length.toNanos();
   }
-
-  long seconds() {
-    return Duration.ofNanos(nanos).toSeconds();
-  }
 }

@@ -1,10 +1,10 @@
 package dev.hookline.worker;
 
 import dev.hookline.application.ApplicationTasks;
+import dev.hookline.clients.progress.CatchUp;
 import dev.hookline.config.ConnectionStore;
 import dev.hookline.config.SettingException;
 import dev.hookline.config.Settings;
-import dev.hookline.reconciler.AcceptedEventsWait;
 import dev.hookline.reconciler.api.ApiConfig;
 import dev.hookline.reconciler.api.ApiConnection;
 import dev.hookline.task.PeriodicTask;
@@ -33,7 +33,7 @@ final class ConnectionTaskManager implements PeriodicTask {
   private final WorkerConfig config;
   private final Map<String, String> environment;
   private final ApplicationTasks application;
-  private final AcceptedEventsWait job;
+  private final CatchUp.Wait job;
   private final Map<ApiConnection, List<TaskRunner>> running = new ConcurrentHashMap<>();
 
   /** They outlive a restart of the tasks, because an interrupted round may still be sending. */
@@ -45,7 +45,7 @@ final class ConnectionTaskManager implements PeriodicTask {
       WorkerConfig config,
       Map<String, String> environment,
       ApplicationTasks application,
-      AcceptedEventsWait job) {
+      CatchUp.Wait job) {
     this.config = config;
     this.environment = environment;
     this.application = application;

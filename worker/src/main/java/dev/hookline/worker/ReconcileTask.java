@@ -2,7 +2,7 @@ package dev.hookline.worker;
 
 import dev.hookline.clients.Sleeper;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
-import dev.hookline.reconciler.AcceptedEventsWait;
+import dev.hookline.clients.progress.CatchUp;
 import dev.hookline.reconciler.GatewaySender;
 import dev.hookline.reconciler.GitHubReconciler;
 import dev.hookline.reconciler.GitLabReconciler;
@@ -30,10 +30,7 @@ final class ReconcileTask implements PeriodicTask {
 
   /** Creates the task. It always checks the hooks of the given repositories at GitHub. */
   ReconcileTask(
-      WorkerConfig config,
-      ApiConnection connection,
-      List<String> repositories,
-      AcceptedEventsWait job) {
+      WorkerConfig config, ApiConnection connection, List<String> repositories, CatchUp.Wait job) {
     String org = connection.key().org();
     ClickHouseClient writer = config.requireWriter();
     if (connection.api() instanceof ApiConfig.GitLab gitlab) {

@@ -2,14 +2,15 @@ package dev.hookline.worker;
 
 import dev.hookline.application.Application;
 import dev.hookline.application.ApplicationTasks;
+import dev.hookline.clients.Connections;
 import dev.hookline.clients.flink.FlinkClient;
+import dev.hookline.clients.progress.CatchUp;
 import dev.hookline.maintenance.erasure.ErasureService;
 import dev.hookline.outbox.DestinationQueue;
 import dev.hookline.outbox.Outbox;
 import dev.hookline.outbox.OutboxAdmin;
 import dev.hookline.outbox.OutboxDatabase;
 import dev.hookline.outbox.OutboxEvents;
-import dev.hookline.reconciler.AcceptedEventsWait;
 import dev.hookline.server.HttpServers;
 import dev.hookline.tables.TableProgress;
 import dev.hookline.task.PeriodicTask;
@@ -71,23 +72,24 @@ public final class Worker implements AutoCloseable {
         database.map(
             outbox ->
                 new OutboxReport(new OutboxAdmin(outbox), config.activeDestinations().keySet()));
-    AcceptedEventsWait job =
-        AcceptedEventsWait.of(
-            config.outbox(), config.kafka(), new FlinkClient(config.flink()), step -> {});
+    Connections pipeline =
+        new Connections(
+            config.kafka(),
+            new FlinkClient(config.flink()),
+            config.clickhouse().auditor(),
+            () -> database.isPresent() && OutboxEvents.mayExist(database.get()));
+    CatchUp.Wait job = () -> CatchUp.awaitAccepted(pipeline, step -> {});
     JobTracker tracker =
         new JobTracker(
             config.kafka(),
-            new FlinkClient(config.flink()),
-            () -> database.isPresent() && OutboxEvents.mayExist(database.get()),
+            pipeline.flink(),
+            pipeline.outboxCheck(),
             Clock.systemUTC(),
             System::nanoTime);
     feed =
         new SharedFeed(
-            config.clickhouse().writer().orElseGet(config.clickhouse()::auditor),
-            tracker,
-            System::nanoTime);
-    watermark =
-        new WatermarkReader(tracker, feed, config.clickhouse().auditor(), this::tableProgress);
+            config.clickhouse().writer().orElse(pipeline.clickHouse()), tracker, System::nanoTime);
+    watermark = new WatermarkReader(tracker, feed, pipeline.clickHouse(), this::tableProgress);
     ApplicationTasks application = Application.load().tasks(config.taskContext(job));
     AuditTask audit =
         new AuditTask(config, tracker, feed, application.auditCheck(), this::tableProgress);

@@ -7,6 +7,7 @@ import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.ClickHouseConfig;
 import dev.hookline.clients.kafka.KafkaConfig;
+import dev.hookline.clients.progress.CatchUp;
 import dev.hookline.config.HostCheck;
 import dev.hookline.config.Setting;
 import dev.hookline.config.SettingException;
@@ -17,7 +18,6 @@ import dev.hookline.maintenance.backup.BackupConfig;
 import dev.hookline.maintenance.erasure.ErasureConfig;
 import dev.hookline.outbox.Message;
 import dev.hookline.outbox.OutboxConfig;
-import dev.hookline.reconciler.AcceptedEventsWait;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Path;
@@ -138,7 +138,7 @@ public record WorkerConfig(
   }
 
   /** Returns the settings that an application's tasks need. */
-  public TaskContext taskContext(AcceptedEventsWait job) {
+  public TaskContext taskContext(CatchUp.Wait job) {
     return new TaskContext(
         clickhouse.writerPassword().isPresent(),
         this::requireWriter,

@@ -1,6 +1,5 @@
 package dev.hookline.chaos.run;
 
-import dev.hookline.audit.JobWaiter;
 import dev.hookline.audit.ObjectComparison;
 import dev.hookline.audit.ObjectFindings;
 import dev.hookline.chaos.checker.Checkers;
@@ -22,6 +21,7 @@ import dev.hookline.chaos.tables.TablesReader;
 import dev.hookline.chaos.workload.ChaosWorkload;
 import dev.hookline.clients.Sleeper;
 import dev.hookline.clients.kafka.WebhookLog;
+import dev.hookline.clients.progress.CatchUp;
 import dev.hookline.clients.progress.JobProgress;
 import dev.hookline.standalone.servers.ManagedService;
 import dev.hookline.standalone.traffic.HistoryLog;
@@ -57,17 +57,6 @@ final class ScheduleRun {
   private static final Duration RECOVERY_TIMEOUT = Duration.ofMinutes(5);
   private static final Duration DRAIN_TIMEOUT = Duration.ofMinutes(8);
   private static final Duration RESPONSE_TIMEOUT = Duration.ofMinutes(5);
-
-  /**
-   * How long the job may take to write an updated count of hourly activity, which is one timer
-   * period plus one flush interval.
-   */
-  private static final Duration MAX_FLUSH_DELAY = Duration.ofSeconds(8);
-
-  private static final String ROW_COUNTS =
-      """
-      SELECT (SELECT count() FROM normalized_events), (SELECT count() FROM employee_metrics_hourly),
-        (SELECT count() FROM rejected_events), (SELECT count() FROM events_by_hour)""";
 
   private final MonitoredStack monitored;
   private final ChaosStack stack;
@@ -343,16 +332,9 @@ final class ScheduleRun {
   private Optional<String> awaitDrain() throws InterruptedException {
     Wait wait = new Wait("the job to write all records", DRAIN_TIMEOUT);
     try (WebhookLog topic = stack.openLog()) {
-      JobWaiter waiter =
-          new JobWaiter(
-              JobProgress.of(topic, stack.flink()),
-              () -> stack.sql().text(ROW_COUNTS, "TSV").strip(),
-              Sleeper.SYSTEM,
-              MAX_FLUSH_DELAY,
-              wait::saw);
-      return wait.during(() -> waiter.await(topic.now(), DRAIN_TIMEOUT))
-          ? Optional.empty()
-          : Optional.of(waiter.reason());
+      JobProgress job = JobProgress.of(topic, stack.flink());
+      CatchUp catchUp = CatchUp.withWindows(job, topic.now(), Sleeper.SYSTEM);
+      return wait.during(() -> catchUp.await(DRAIN_TIMEOUT, wait::saw));
     }
   }
 }

@@ -18,8 +18,8 @@ import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
-import dev.hookline.outbox.Outbox;
 import dev.hookline.outbox.OutboxDatabase;
+import dev.hookline.outbox.OutboxEvents;
 import dev.hookline.schema.MigrationSettings;
 import dev.hookline.standalone.servers.process.ChildProcess;
 import dev.hookline.standalone.supervisor.FullDiskGuard;
@@ -284,7 +284,7 @@ class DiskFaultsIT {
     traffic.close();
     assertThat(DrainedInTime.neverAccepted(history.history())).isEmpty();
     try (OutboxDatabase outbox = new OutboxDatabase(stack.installation.outbox())) {
-      await("the outbox to drain").until(() -> !new Outbox(outbox).hasEvents());
+      await("the outbox to drain").until(() -> !OutboxEvents.mayExist(outbox));
     }
     stack.audit();
   }

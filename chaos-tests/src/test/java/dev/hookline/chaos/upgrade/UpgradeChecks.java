@@ -11,8 +11,8 @@ import dev.hookline.cli.CommandRun;
 import dev.hookline.cli.HooklineMain;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.flink.FlinkClient;
-import dev.hookline.outbox.Outbox;
 import dev.hookline.outbox.OutboxDatabase;
+import dev.hookline.outbox.OutboxEvents;
 import dev.hookline.schema.Migration;
 import dev.hookline.schema.Schema;
 import dev.hookline.simulator.receiver.Receiver;
@@ -84,7 +84,7 @@ public abstract class UpgradeChecks {
       Delivery.send(Stage.STORED.of(deliveries), stack.installation);
       Delivery.send(Stage.NEW.of(deliveries), stack.installation);
       try (OutboxDatabase outbox = new OutboxDatabase(stack.installation.outbox())) {
-        await("the outbox to drain").until(() -> !new Outbox(outbox).hasEvents());
+        await("the outbox to drain").until(() -> !OutboxEvents.mayExist(outbox));
       }
 
       JsonNode audit = stack.audit();

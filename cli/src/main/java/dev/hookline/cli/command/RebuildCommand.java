@@ -5,11 +5,12 @@ import dev.hookline.cli.CliPlugin;
 import dev.hookline.cli.Progress;
 import dev.hookline.cli.Terminal;
 import dev.hookline.cli.installation.Installation;
+import dev.hookline.clients.Connections;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.Numbers;
 import dev.hookline.clients.Sleeper;
-import dev.hookline.clients.progress.JobBarrier;
+import dev.hookline.clients.progress.CatchUp;
 import dev.hookline.maintenance.erasure.ErasureService;
 import dev.hookline.maintenance.rebuild.Rebuild;
 import dev.hookline.maintenance.rebuild.RebuildResult;
@@ -55,9 +56,9 @@ public final class RebuildCommand extends JsonCommand {
     List<String> unfilledTables;
     try (Progress progress = terminal.progress("rebuild");
         ErasureService erasures = installation.erasures()) {
-      JobBarrier job =
-          JobBarrier.of(
-              installation.connections(), Duration.ofSeconds(wait), Sleeper.SYSTEM, progress);
+      Connections connections = installation.connections();
+      CatchUp.Wait job =
+          () -> CatchUp.awaitTopic(connections, Duration.ofSeconds(wait), Sleeper.SYSTEM, progress);
       result = Rebuild.run(installation.requireWriter(), job, progress);
       progress.accept("the typed tables");
       unfilledTables = rebuildTables(installation, terminal);

@@ -96,9 +96,9 @@ public final class ReconcileCommand extends InstallationCommand {
     terminal.log("querying GitLab; the first run reads 7 days of deliveries");
     ReconcileResult result =
         new GitLabReconciler(api, org, installation.requireWriter(), gateway::offer)
-            .run(repositories, () -> StoredEventsWait.run(installation, terminal));
+            .run(repositories, () -> installation.awaitStoredEvents(terminal));
     if (result.redelivered() > 0) {
-      StoredEventsWait.run(installation, terminal);
+      installation.awaitStoredEvents(terminal);
     }
     return result;
   }

@@ -1,5 +1,7 @@
 package dev.hookline.cli.installation;
 
+import dev.hookline.cli.Progress;
+import dev.hookline.cli.Terminal;
 import dev.hookline.clients.Connections;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.HttpCredentials;
@@ -7,6 +9,7 @@ import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.ClickHouseConfig;
 import dev.hookline.clients.flink.FlinkClient;
 import dev.hookline.clients.kafka.KafkaConfig;
+import dev.hookline.clients.progress.CatchUp;
 import dev.hookline.config.ConnectionStore;
 import dev.hookline.config.Secret;
 import dev.hookline.config.Setting;
@@ -183,6 +186,13 @@ public record Installation(
   public Connections connections() {
     return new Connections(
         kafka, new FlinkClient(flink), auditor(), () -> OutboxEvents.mayExist(outbox));
+  }
+
+  /** Runs {@link CatchUp#awaitAccepted}, and shows its progress in the terminal. */
+  public void awaitStoredEvents(Terminal terminal) throws InterruptedException {
+    try (Progress progress = terminal.progress("job")) {
+      CatchUp.awaitAccepted(connections(), progress);
+    }
   }
 
   /** Returns a ClickHouse client for the writer user, or empty if its password is not set. */

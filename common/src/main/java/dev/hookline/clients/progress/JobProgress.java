@@ -4,6 +4,7 @@ import dev.hookline.clients.flink.FlinkClient;
 import dev.hookline.clients.kafka.WebhookLog;
 import java.io.IOException;
 import java.util.Map;
+import java.util.Optional;
 
 /** The Flink job's progress: its committed Kafka offsets and its completed checkpoints. */
 public interface JobProgress {
@@ -17,6 +18,9 @@ public interface JobProgress {
    */
   long completedCheckpoints() throws IOException;
 
+  /** Returns the job's state and its cause, or empty if all its tasks are running. */
+  Optional<String> whyNotRunning();
+
   /** Returns an implementation that queries Kafka and Flink on each call. */
   static JobProgress of(WebhookLog log, FlinkClient flink) {
     CheckpointTally tally = new CheckpointTally();
@@ -29,6 +33,11 @@ public interface JobProgress {
       @Override
       public long completedCheckpoints() throws IOException {
         return tally.add(flink.checkpointCount().orElseThrow());
+      }
+
+      @Override
+      public Optional<String> whyNotRunning() {
+        return Optional.of(flink.runningJob().reason()).filter(reason -> !reason.isEmpty());
       }
     };
   }

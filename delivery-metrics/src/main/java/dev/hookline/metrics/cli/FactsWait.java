@@ -2,7 +2,6 @@ package dev.hookline.metrics.cli;
 
 import dev.hookline.cli.Progress;
 import dev.hookline.cli.Terminal;
-import dev.hookline.cli.command.StoredEventsWait;
 import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.Sleeper;
 import dev.hookline.factstore.FactProgress;
@@ -40,7 +39,7 @@ final class FactsWait {
    */
   static void afterImport(Installation installation, Terminal terminal, String org)
       throws InterruptedException {
-    StoredEventsWait.run(installation, terminal);
+    installation.awaitStoredEvents(terminal);
     await(installation, terminal, org, TIMEOUT_AFTER_IMPORT);
   }
 

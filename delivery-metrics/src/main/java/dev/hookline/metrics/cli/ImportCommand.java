@@ -7,7 +7,6 @@ import dev.hookline.cli.Progress;
 import dev.hookline.cli.Terminal;
 import dev.hookline.cli.command.ApiOptions;
 import dev.hookline.cli.command.JsonCommand;
-import dev.hookline.cli.command.StoredEventsWait;
 import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;
@@ -89,7 +88,7 @@ public final class ImportCommand extends JsonCommand {
     Installation installation = loadInstallation();
     ImportPlan plan = plan(config, org, terminal);
     Secret secret = new Secret(installation.webhookSecret(org, source, context.environment()));
-    StoredEventsWait.run(installation, terminal);
+    installation.awaitStoredEvents(terminal);
     // The journal is named after the arguments. toString() masks secrets, so an import with a new
     // token resumes the same journal.
     String identity =
@@ -143,7 +142,7 @@ public final class ImportCommand extends JsonCommand {
     }
     try (ErasureService erasures = installation.erasures()) {
       if (!erasures.isEmpty()) {
-        StoredEventsWait.run(installation, terminal);
+        installation.awaitStoredEvents(terminal);
         try (Progress progress = terminal.progress("erase")) {
           erasures.sweepNew(progress);
         }

@@ -6,7 +6,6 @@ import dev.hookline.cli.CliContext;
 import dev.hookline.cli.Progress;
 import dev.hookline.cli.Terminal;
 import dev.hookline.cli.command.JsonCommand;
-import dev.hookline.cli.command.StoredEventsWait;
 import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;
@@ -121,7 +120,7 @@ public final class ImportGitCommand extends JsonCommand {
       Installation installation, CliContext context, GitClone git, String org, Terminal terminal)
       throws IOException, InterruptedException {
     String secret = installation.webhookSecret(org, GitProvider.NAME, context.environment());
-    StoredEventsWait.run(installation, terminal);
+    installation.awaitStoredEvents(terminal);
     StoredHistory stored = StoredHistory.read(installation.auditor(), org, git.remote().id());
     GitImport.Result result = send(git, org, installation.gateway(), secret, stored, terminal);
     ImportCommand.repeatErasures(installation, terminal);

@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.hookline.cli.CliContext;
 import dev.hookline.cli.Terminal;
 import dev.hookline.cli.TextTable;
-import dev.hookline.cli.command.StoredEventsWait;
 import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.findings.FindingStore;
@@ -84,7 +83,7 @@ final class GitDemo {
   void run(Installation installation, boolean exit) throws IOException, InterruptedException {
     long start = System.nanoTime();
     ImportGitCommand.importInto(installation, context, git, ORG, terminal);
-    StoredEventsWait.run(installation, terminal);
+    installation.awaitStoredEvents(terminal);
     terminal.log("waiting for the worker to link the commits to the tags");
     Instant now = MetricsDemo.awaitFacts(installation);
     // Compute the findings now, as 'hookline import git' does, so that they can be printed at once.

@@ -2,13 +2,13 @@ package dev.hookline.metrics.worker;
 
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.Sleeper;
+import dev.hookline.clients.progress.CatchUp;
 import dev.hookline.config.ConnectionStore;
 import dev.hookline.importer.ImportCheckpoint;
 import dev.hookline.importer.ImportPlan;
 import dev.hookline.importer.Importer;
 import dev.hookline.importer.github.GitHubImport;
 import dev.hookline.importer.gitlab.GitLabImport;
-import dev.hookline.reconciler.AcceptedEventsWait;
 import dev.hookline.reconciler.GitLabReconciler;
 import dev.hookline.reconciler.api.ApiConfig;
 import dev.hookline.reconciler.api.ApiConnection;
@@ -53,7 +53,7 @@ final class ImportTask implements PeriodicTask {
   private final ConnectionStore journals;
   private final Importer importer;
   private final Function<GitLabApi, GitLabReconciler> reconcilers;
-  private final AcceptedEventsWait job;
+  private final CatchUp.Wait job;
   private final Duration interval;
   private final Clock clock;
 
@@ -62,7 +62,7 @@ final class ImportTask implements PeriodicTask {
       ConnectionStore journals,
       Importer importer,
       Function<GitLabApi, GitLabReconciler> reconcilers,
-      AcceptedEventsWait job,
+      CatchUp.Wait job,
       Duration interval,
       Clock clock) {
     this.connection = connection;

@@ -4,7 +4,7 @@ import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.ClickHouseException;
 import dev.hookline.clients.clickhouse.Sql;
-import dev.hookline.clients.progress.JobBarrier;
+import dev.hookline.clients.progress.CatchUp;
 import dev.hookline.clients.progress.ProgressListener;
 import dev.hookline.model.ObjectType;
 import dev.hookline.schema.objects.ObjectTable;
@@ -61,12 +61,12 @@ public final class Rebuild {
    *     takes over
    */
   public static RebuildResult run(
-      ClickHouseClient writer, JobBarrier job, ProgressListener progress)
+      ClickHouseClient writer, CatchUp.Wait job, ProgressListener progress)
       throws InterruptedException {
     return new Rebuild(writer, progress).run(job);
   }
 
-  private RebuildResult run(JobBarrier job) throws InterruptedException {
+  private RebuildResult run(CatchUp.Wait job) throws InterruptedException {
     long start = System.nanoTime();
     Map<ObjectType, ObjectTable> byType = ObjectTable.all(writer);
     List<ObjectTable> tables = new ArrayList<>(byType.values());
@@ -76,7 +76,7 @@ public final class Rebuild {
     StagedObjects staging = new StagedObjects(writer, byType);
     progress.accept("creating the staging tables");
     staging.create();
-    Optional<String> timeoutReason;
+    Optional<String> waitFailure;
     try {
       long total = writer.one(Sql.of("SELECT count() FROM normalized_events"), Long.class);
       new StoredEventReader(writer).read(event -> stage(event, staging, total));
@@ -84,7 +84,7 @@ public final class Rebuild {
       tables.forEach(table -> correct(table, staging));
 
       progress.accept("waiting for the job");
-      timeoutReason = job.await();
+      waitFailure = await(job);
       progress.accept("reading the events that arrived meanwhile");
       new StoredEventReader(writer)
           .read(staging::isNew, Map.of(), event -> stage(event, staging, total));
@@ -99,10 +99,10 @@ public final class Rebuild {
           e);
     }
     staging.drop();
-    if (timeoutReason.isPresent()) {
+    if (waitFailure.isPresent()) {
       throw HooklineException.error(
-          "the stored events are rebuilt, but objects of events in flight may be missing. Run it again when the job has caught up; it timed out "
-              + timeoutReason.get());
+          "the stored events are rebuilt, but objects of events in flight may be missing. Run it again when the job has caught up: "
+              + waitFailure.get());
     }
     return new RebuildResult(
         events,
@@ -111,6 +111,19 @@ public final class Rebuild {
         List.copyOf(unreadableExamples),
         corrected,
         Duration.ofNanos(System.nanoTime() - start));
+  }
+
+  /**
+   * Returns why the wait failed, if it did. The job writes an event's objects before the event's
+   * own row, so only after this wait does each object that a merge has discarded have its event.
+   */
+  private static Optional<String> await(CatchUp.Wait job) throws InterruptedException {
+    try {
+      job.await();
+      return Optional.empty();
+    } catch (HooklineException e) {
+      return Optional.of(e.getMessage());
+    }
   }
 
   private void stage(StoredEvent event, StagedObjects staging, long total) {

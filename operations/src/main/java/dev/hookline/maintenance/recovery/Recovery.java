@@ -9,12 +9,8 @@ import dev.hookline.clients.Connections;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.Sleeper;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
-import dev.hookline.clients.flink.FlinkResult;
-import dev.hookline.clients.kafka.OffsetRanges;
 import dev.hookline.clients.kafka.WebhookLog;
 import dev.hookline.clients.progress.CatchUp;
-import dev.hookline.clients.progress.JobBarrier;
-import dev.hookline.clients.progress.JobProgress;
 import dev.hookline.clients.progress.ProgressListener;
 import dev.hookline.maintenance.erasure.ErasureService;
 import dev.hookline.maintenance.rebuild.Rebuild;
@@ -137,18 +133,14 @@ public final class Recovery {
     job.startWithoutState();
     Optional<MissingSpan> missing;
     try (WebhookLog log = new WebhookLog(connections.kafka())) {
-      OffsetRanges topic = log.now();
-      missing = MissingSpan.find(writer, topic, log.firstTimes(), truncations, now());
-      awaitJob(log, topic);
+      missing = MissingSpan.find(writer, log.now(), log.firstTimes(), truncations, now());
     }
+    CatchUp.Wait catchUp = () -> CatchUp.awaitTopic(connections, timeout, sleeper, progress);
+    catchUp.await();
     milestones.accept(
         "The data flows again: the job has caught up with Kafka, and stores new events.");
 
-    RebuildResult rebuild =
-        Rebuild.run(
-            writer,
-            JobBarrier.of(connections, timeout, sleeper, progress),
-            progress.withPrefix("rebuild: "));
+    RebuildResult rebuild = Rebuild.run(writer, catchUp, progress.withPrefix("rebuild: "));
     if (rebuild.withoutPayload() + rebuild.unreadable() == 0) {
       new DetachedPartTracker(writer).resolve(DetachedPartTracker.OBJECT_TABLES);
     }
@@ -168,29 +160,6 @@ public final class Recovery {
 
   private static Instant now() {
     return Instant.now().truncatedTo(ChronoUnit.MILLIS);
-  }
-
-  private void awaitJob(WebhookLog log, OffsetRanges topic) throws InterruptedException {
-    CatchUp catchUp = new CatchUp(JobProgress.of(log, connections.flink()), topic, sleeper);
-    long deadline = sleeper.nanoTime() + timeout.toNanos();
-    if (!sleeper.pollUntil(deadline, Duration.ofSeconds(1), () -> hasCaughtUp(catchUp))) {
-      throw HooklineException.error(
-          "timed out after %d s, %s. See 'hookline status'"
-              .formatted(timeout.toSeconds(), waitingFor(catchUp)));
-    }
-  }
-
-  private boolean hasCaughtUp(CatchUp catchUp) {
-    boolean done = catchUp.poll();
-    progress.accept(done ? "the job has caught up" : waitingFor(catchUp));
-    return done;
-  }
-
-  private String waitingFor(CatchUp catchUp) {
-    FlinkResult<?> running = connections.flink().runningJob();
-    return running.value().isPresent()
-        ? catchUp.reason()
-        : "waiting for the job to run: " + running.reason();
   }
 
   private AuditReport audit(StoredLosses losses, Consumer<AuditReport> beforeCheck)

@@ -25,7 +25,6 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterAll;
@@ -189,7 +188,7 @@ class ErasureServiceIT {
   @Test
   @Order(4)
   void aRebuildSkipsTheRemovedPayloadsAndKeepsTheirObjects() throws Exception {
-    RebuildResult rebuild = Rebuild.run(writer, /* job= */ Optional::empty, step -> {});
+    RebuildResult rebuild = Rebuild.run(writer, /* job= */ () -> {}, step -> {});
 
     assertThat(rebuild.corrected()).isZero();
     assertThat(run("SELECT countIf(erased) FROM v_events"))

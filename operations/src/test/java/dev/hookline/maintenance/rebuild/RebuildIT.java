@@ -5,8 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
-import dev.hookline.clients.progress.JobBarrier;
+import dev.hookline.clients.progress.CatchUp;
 import dev.hookline.clients.progress.ProgressListener;
 import dev.hookline.contract.EventIdentity;
 import dev.hookline.model.PullRequest;
@@ -20,7 +21,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -34,7 +34,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class RebuildIT {
 
   /** A job that has caught up and receives nothing more. */
-  private static final JobBarrier IDLE_JOB = Optional::empty;
+  private static final CatchUp.Wait IDLE_JOB = () -> {};
 
   @RegisterExtension
   static final ServersExtension STACK = ServersExtension.with(ServerType.CLICKHOUSE);
@@ -117,11 +117,7 @@ class RebuildIT {
               .flush();
           merge();
         };
-    JobBarrier commit =
-        () -> {
-          new EventLoader(writer).add(inFlight).flushEvents();
-          return Optional.empty();
-        };
+    CatchUp.Wait commit = () -> new EventLoader(writer).add(inFlight).flushEvents();
 
     Rebuild.run(writer, commit, at(DELETING, traffic));
 
@@ -159,7 +155,12 @@ class RebuildIT {
         "ALTER TABLE pull_requests DELETE WHERE throwIf(number IN (SELECT n FROM rebuild_0123456789ab_events))"
             + " SETTINGS mutations_sync = 0");
 
-    assertThatThrownBy(() -> Rebuild.run(writer, () -> Optional.of("waiting for x"), step -> {}))
+    CatchUp.Wait behind =
+        () -> {
+          throw HooklineException.error("waiting for x");
+        };
+
+    assertThatThrownBy(() -> Rebuild.run(writer, behind, step -> {}))
         .hasMessageContainingAll("Run it again when the job has caught up", "waiting for x");
 
     assertCorrect();

@@ -17,6 +17,7 @@ import dev.hookline.outbox.DestinationQueue;
 import dev.hookline.outbox.Message;
 import dev.hookline.outbox.MessageState;
 import dev.hookline.outbox.OutboxAdmin;
+import dev.hookline.outbox.OutboxEvents;
 import dev.hookline.outbox.TestOutbox;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.testsupport.junit.ServersExtension;
@@ -92,14 +93,14 @@ class KafkaDestinationIT {
       eventually(
           () -> {
             sender.runOnce();
-            assertThat(table.outbox.hasEvents()).isFalse();
+            assertThat(OutboxEvents.mayExist(table.database)).isFalse();
           });
 
       table.database.update("UPDATE outbox SET created_at = now() - interval '1 year'");
       table.admin.clean();
       assertThat(table.rows("state, octet_length(body)")).containsExactly("failed 1048576");
       table.admin.retry(new OutboxAdmin.Selection(null, null, Message.EVENTS, MessageState.FAILED));
-      assertThat(table.outbox.hasEvents()).isTrue();
+      assertThat(OutboxEvents.mayExist(table.database)).isTrue();
     }
   }
 

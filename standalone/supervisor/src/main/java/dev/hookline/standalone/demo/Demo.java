@@ -8,7 +8,6 @@ import dev.hookline.audit.AuditReport;
 import dev.hookline.cli.CliContext;
 import dev.hookline.cli.Progress;
 import dev.hookline.cli.Terminal;
-import dev.hookline.cli.command.StoredEventsWait;
 import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.kafka.WebhookLog;
@@ -178,7 +177,7 @@ public final class Demo {
   private DemoWorkload workload(Installation installation) throws InterruptedException {
     try (WebhookLog log = new WebhookLog(installation.kafka())) {
       if (log.lag().records() > 0) { // happens after an interrupted run
-        StoredEventsWait.run(installation, terminal);
+        installation.awaitStoredEvents(terminal);
       }
     }
     Map<String, String> secrets = new HashMap<>();

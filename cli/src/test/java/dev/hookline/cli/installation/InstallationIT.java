@@ -1,10 +1,8 @@
-package dev.hookline.cli.command;
+package dev.hookline.cli.installation;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hookline.cli.Terminal;
-import dev.hookline.cli.installation.Installation;
-import dev.hookline.cli.installation.Installations;
 import dev.hookline.contract.ContentHash;
 import dev.hookline.contract.ContentType;
 import dev.hookline.contract.EventIdentity;
@@ -20,13 +18,13 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-class StoredEventsWaitIT {
+class InstallationIT {
   @RegisterExtension
   static final ServersExtension STACK = ServersExtension.with(ServerType.POSTGRES);
 
   /** Otherwise a command would send the queued event again under a different identity. */
   @Test
-  void failsWhileEventsWaitInTheOutbox() {
+  void awaitingTheStoredEventsFailsWhileEventsWaitInTheOutbox() {
     Installation installation =
         Installations.of(Map.of("HOOKLINE_OUTBOX", STACK.postgres().endpoint()));
     byte[] body = {'{', '}'};
@@ -45,8 +43,7 @@ class StoredEventsWaitIT {
     }
 
     assertThatThrownBy(
-            () ->
-                StoredEventsWait.run(installation, new Terminal(System.out, System.err, false, 0)))
+            () -> installation.awaitStoredEvents(new Terminal(System.out, System.err, false, 0)))
         .hasMessageContaining("accepted events still wait for Kafka");
   }
 }
