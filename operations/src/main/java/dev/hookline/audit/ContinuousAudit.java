@@ -9,6 +9,7 @@ import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.clients.kafka.OffsetRanges;
 import dev.hookline.clients.kafka.OffsetRanges.Range;
 import dev.hookline.clients.kafka.WebhookLog;
+import dev.hookline.clients.progress.CatchUp;
 import dev.hookline.clients.progress.JobProgress;
 import dev.hookline.clients.progress.WaitBudget;
 import dev.hookline.status.StoredLosses;
@@ -31,9 +32,8 @@ import java.util.function.Supplier;
  * Call {@link #poll} every few seconds. It audits once per configured interval, or sooner, for
  * example if there is a backlog.
  *
- * <p>An audit covers the records that the {@link JobTracker} reports as stored. Once audits have
- * passed up to those offsets, the tracker's time is stored as {@code complete_until}, the time up
- * to which the data is complete.
+ * <p>Once audits have passed up to the offsets that the {@link JobTracker} reports as stored, the
+ * tracker's time is stored as {@code complete_until}, the time up to which the data is complete.
  *
  * <p>The {@code audits} table holds all state that must survive a restart. Two instances may audit
  * the same records, which is harmless. Not thread-safe.
@@ -90,6 +90,12 @@ public final class ContinuousAudit implements AutoCloseable {
     }
   }
 
+  /**
+   * The offsets up to which the job has written all rows, and the time that an audit of them can
+   * claim.
+   */
+  private record BacklogEnd(OffsetRanges offsets, JobTracker.Stored claim) {}
+
   private final Connections connections;
   private final JobTracker job;
   private final Optional<AuditCheck> check;
@@ -100,7 +106,7 @@ public final class ContinuousAudit implements AutoCloseable {
   private final WebhookLog log;
 
   /** Where the audits of a backlog end. It stays fixed, so that they wait for the job only once. */
-  private Optional<JobTracker.Stored> backlogEnd = Optional.empty();
+  private Optional<BacklogEnd> backlogEnd = Optional.empty();
 
   /** As of the last poll. */
   private volatile Optional<AuditedOffsets> audited = Optional.empty();
@@ -254,15 +260,18 @@ public final class ContinuousAudit implements AutoCloseable {
     ClickHouseClient clickHouse = connections.clickHouse();
     StoredLosses losses = new LossDetector(clickHouse).check();
     JobTracker.Stored latest = job.stored();
-    // A recovery sets the job back, and the end of a backlog with it.
-    Optional<JobTracker.Stored> settled = backlogEnd.filter(latest::includes);
+    // The audit goes up to the commits, however far the tracker is. One that covered less could
+    // pass, and so clear an earlier failure.
+    Map<Integer, Long> committed = log.committed();
+    Optional<BacklogEnd> settled = backlogEnd.filter(end -> end.offsets().isReachedBy(committed));
     backlogEnd = Optional.empty();
-    JobTracker.Stored end = settled.orElse(latest);
+    JobTracker.Stored claim = settled.map(BacklogEnd::claim).orElse(latest);
+    Map<Integer, Long> ends = settled.map(end -> end.offsets().ends()).orElse(committed);
     OffsetRanges all = log.now();
     AuditedOffsets position = rewindIfTruncated(last, all);
-    OffsetRanges unaudited = position.next(all, end.offsets(), Long.MAX_VALUE);
-    OffsetRanges offsets = position.next(all, end.offsets(), maxRecords);
-    Instant until = end.isCoveredBy(offsets) ? claimOf(end) : Instant.EPOCH;
+    OffsetRanges unaudited = position.next(all, ends, Long.MAX_VALUE);
+    OffsetRanges offsets = position.next(all, ends, maxRecords);
+    Instant until = claim.isCoveredBy(offsets) ? claimOf(claim) : Instant.EPOCH;
     AuditReport.Coverage coverage =
         new AuditReport.Coverage(
             start.order(),
@@ -289,7 +298,7 @@ public final class ContinuousAudit implements AutoCloseable {
     }
     awaitsTables = !report.coverage().equals(coverage);
     if (hasBacklog && report.passed()) {
-      backlogEnd = Optional.of(end);
+      backlogEnd = Optional.of(new BacklogEnd(unaudited, claim));
     }
     return report.withLosses(losses);
   }

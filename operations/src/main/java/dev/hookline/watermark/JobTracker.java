@@ -60,11 +60,6 @@ public final class JobTracker implements PeriodicTask {
     public boolean isCoveredBy(OffsetRanges ranges) {
       return topicId.equals(ranges.topicId()) && isAtMost(offsets, ranges.ends());
     }
-
-    /** Returns whether the job still has the records of an earlier result. */
-    public boolean includes(Stored earlier) {
-      return topicId.equals(earlier.topicId) && isAtMost(earlier.offsets, offsets);
-    }
   }
 
   private record Marker(Instant time, OffsetRanges log) {}

@@ -204,6 +204,19 @@ class ContinuousAuditIT extends AuditedLog {
     try (ContinuousAudit audit = open(writer(), NEVER_DUE, 100)) {
       assertThat(audit.poll()).as("a failure is not repeated at once").isEmpty();
     }
+    Connections connections = connections(STACK.clickHouse().httpUrl()).with(writer());
+    try (JobTracker unstarted = tracker(() -> false);
+        ContinuousAudit restarted =
+            new ContinuousAudit(
+                connections,
+                unstarted,
+                Optional.empty(),
+                List::of,
+                Duration.ZERO,
+                100,
+                new FakeSleeper())) {
+      assertThat(restarted.poll().orElseThrow().passed()).as("after a restart").isFalse();
+    }
     assertThat(Completeness.of(status()).title()).isEqualTo("Events are missing");
     assertThat(status().problems()).anyMatch(problem -> problem.contains("'hookline recover'"));
 
