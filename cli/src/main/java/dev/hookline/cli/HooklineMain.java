@@ -15,7 +15,9 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help;
@@ -60,28 +62,33 @@ public final class HooklineMain {
 
   /** Runs the command, and returns an {@link ExitCode}. */
   public static int run(CliContext context, String... arguments) {
+    // Finding the plugins opens every jar.
+    boolean onlyVersion = List.of(arguments).equals(List.of("--version"));
+    List<CliPlugin> plugins = onlyVersion ? List.of() : CliPlugin.all();
     CliContext withDefaults = context;
-    for (CliPlugin plugin : CliPlugin.all()) {
+    for (CliPlugin plugin : plugins) {
       withDefaults = plugin.withDefaults(withDefaults);
     }
-    return new HooklineMain().execute(withDefaults, arguments);
+    return new HooklineMain().execute(withDefaults, plugins, arguments);
   }
 
-  private int execute(CliContext context, String... arguments) {
+  private int execute(CliContext context, List<CliPlugin> plugins, String... arguments) {
     CommandLine line = new CommandLine(this, new CommandFactory(context));
     Map<String, CommandGroup> groups = new TreeMap<>();
-    for (CliPlugin plugin : CliPlugin.all()) {
-      plugin
-          .commands()
-          .forEach(
-              (group, types) ->
-                  types.forEach(
-                      type -> {
-                        line.addSubcommand(type);
-                        groups.put(type.getAnnotation(Command.class).name(), group);
-                      }));
+    Map<String, Class<?>> types = new TreeMap<>();
+    for (CliPlugin plugin : plugins) {
+      for (var group : plugin.commands().entrySet()) {
+        for (Class<?> type : group.getValue()) {
+          String name = type.getAnnotation(Command.class).name();
+          groups.put(name, group.getKey());
+          types.put(name, type);
+        }
+      }
     }
-    ConnectCommand.addSources(line.getSubcommands().get("connect"), context);
+    neededCommands(types.keySet(), arguments).forEach(name -> line.addSubcommand(types.get(name)));
+    if (line.getSubcommands().containsKey("connect")) {
+      ConnectCommand.addSources(line.getSubcommands().get("connect"), context);
+    }
     line.getHelpSectionMap().put(SECTION_KEY_COMMAND_LIST, help -> listCommands(help, groups));
     line.setOut(new PrintWriter(context.out(), true, StandardCharsets.UTF_8));
     line.setErr(new PrintWriter(context.err(), true, StandardCharsets.UTF_8));
@@ -104,6 +111,16 @@ public final class HooklineMain {
       words.add("--help");
     }
     return line.execute(words.toArray(String[]::new));
+  }
+
+  /**
+   * Returns the commands that picocli must know for these arguments, because building all of them
+   * takes longer than most commands run. The help, the completion script and the suggestion after a
+   * typo need them all.
+   */
+  private static Set<String> neededCommands(Set<String> all, String... arguments) {
+    String first = Stream.of(arguments).dropWhile("--verbose"::equals).findFirst().orElse("");
+    return all.contains(first) && !first.equals("completion") ? Set.of(first) : all;
   }
 
   private static String listCommands(Help help, Map<String, CommandGroup> groups) {
