@@ -21,9 +21,13 @@ import org.apache.hc.core5.http.protocol.HttpContext;
 public final class HttpCredentials {
   private static final Map<String, String> TOKENS = new ConcurrentHashMap<>();
   private static final Map<String, StackCredentials> CERTIFICATES = new ConcurrentHashMap<>();
-  private static final TlsSocketStrategy DEFAULT_TLS = DefaultClientTlsStrategy.createDefault();
 
   private HttpCredentials() {}
+
+  /** Loads the system's certificates on first use, because most commands never need them. */
+  private static final class DefaultTls {
+    static final TlsSocketStrategy STRATEGY = DefaultClientTlsStrategy.createDefault();
+  }
 
   /**
    * Registers a local stack's credentials for later requests: the client certificate for Flink, and
@@ -54,7 +58,9 @@ public final class HttpCredentials {
       throws IOException {
     StackCredentials credentials = CERTIFICATES.get(host + ":" + port);
     TlsSocketStrategy tls =
-        credentials == null ? DEFAULT_TLS : new DefaultClientTlsStrategy(credentials.flinkTls());
+        credentials == null
+            ? DefaultTls.STRATEGY
+            : new DefaultClientTlsStrategy(credentials.flinkTls());
     return tls.upgrade(socket, host, port, attachment, context);
   }
 }
