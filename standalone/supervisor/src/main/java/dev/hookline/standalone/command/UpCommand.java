@@ -11,6 +11,7 @@ import dev.hookline.clients.flink.FlinkResult;
 import dev.hookline.standalone.servers.DataDirectory;
 import dev.hookline.standalone.servers.Password;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
+import dev.hookline.standalone.supervisor.ClassArchiveBuilder;
 import dev.hookline.standalone.supervisor.DetachedSupervisor;
 import dev.hookline.standalone.supervisor.FullDiskGuard;
 import dev.hookline.standalone.supervisor.StackDirectory;
@@ -114,6 +115,7 @@ public final class UpCommand implements Callable<Integer> {
     try (Supervisor supervisor = Supervisor.start(context, gatewayConfig, terminal)) {
       int code = report(terminal, home.state().orElseThrow());
       terminal.log("Ctrl-C stops everything; the data stays in " + context.home());
+      ClassArchiveBuilder.start(context);
       supervisor.awaitClosed();
       return code;
     }

@@ -10,6 +10,7 @@ import dev.hookline.standalone.servers.process.Jvm;
 import dev.hookline.standalone.supervisor.StackState.Phase;
 import java.io.File;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -77,6 +78,10 @@ public final class DetachedSupervisor {
     List<String> command = new ArrayList<>(List.of("setsid", Jvm.JAVA.toString()));
     command.addAll(List.of("-Xms32m", "-Xmx256m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
     command.addAll(Jvm.REQUIRED_OPTIONS);
+    // Use the class data archive that the launcher has checked for this JVM, if any.
+    ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+        .filter(option -> option.matches("-XX:.*Shared.*|-Xlog:all=off"))
+        .forEach(command::add);
     command.addAll(List.of(arguments));
     return command;
   }

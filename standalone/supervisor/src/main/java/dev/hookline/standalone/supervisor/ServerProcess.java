@@ -2,12 +2,15 @@ package dev.hookline.standalone.supervisor;
 
 import dev.hookline.schema.ApplicationSchema;
 import dev.hookline.standalone.servers.Host;
+import dev.hookline.standalone.servers.launch.ClassArchive;
 import dev.hookline.standalone.servers.process.ChildProcess;
 import dev.hookline.standalone.servers.process.Jvm;
 import dev.hookline.standalone.servers.process.ProcessService;
 import dev.hookline.status.Health;
 import java.net.URI;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -121,14 +124,10 @@ public final class ServerProcess extends ProcessService {
             ? launch.environment().getOrDefault("HOOKLINE_WORKER_HEAP", "")
             : "";
     String maxHeap = configuredHeap.isBlank() ? program.maxHeap : configuredHeap.strip();
+    List<String> arguments = new ArrayList<>(ClassArchive.of(launch.libs().get(0)).options());
+    Collections.addAll(arguments, program.mainClass, "--config", launch.config().toString());
     List<String> command =
-        Jvm.command(
-            program.initialHeap,
-            maxHeap,
-            launch.libs(),
-            program.mainClass,
-            "--config",
-            launch.config().toString());
+        Jvm.command(program.initialHeap, maxHeap, launch.libs(), arguments.toArray(String[]::new));
     return ChildProcess.builder(name(), host.command(command))
         .environment(launch.environment())
         .log(log())

@@ -103,7 +103,7 @@ public final class RunningStack implements AutoCloseable {
         // A process that a shell starts in the background ignores Ctrl-C, and so do its children.
         "--default-signal=INT",
         "JAVA_HOME=" + System.getProperty("java.home"),
-        // Class data archives fit only the jars that they were made from.
+        // Class data archives of this copy would never be used again.
         "HOOKLINE_CLASS_ARCHIVES=",
         link.toString());
   }

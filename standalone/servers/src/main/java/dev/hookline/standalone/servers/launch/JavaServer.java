@@ -66,7 +66,7 @@ public record JavaServer(String name, Path lib, DataDirectory directory, Path ho
     Path log4j = Template.write("log4j2.properties", Map.of(), home.resolve("log4j2.properties"));
     List<String> options = new ArrayList<>(jvmArgs);
     options.addAll(Jvm.options());
-    options.addAll(ClassArchive.options(lib));
+    options.addAll(ClassArchive.of(lib).options());
     options.addAll(List.of("-cp", lib.toAbsolutePath() + "/*"));
     options.add("-Djava.net.preferIPv4Stack=true");
     options.add("-Dlog4j2.configurationFile=" + log4j.toUri());
