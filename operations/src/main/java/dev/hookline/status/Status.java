@@ -14,22 +14,23 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.Stream;
 
 /**
  * The state of an installation at one moment. The probes of {@link StatusReader} fill it in, and
- * {@link Completeness#of(Status)} judges it. Not thread-safe while it is being filled.
+ * {@link Completeness#of(Status)} judges it. Several threads may set components and figures at
+ * once, but only one may add problems.
  */
 public final class Status {
   private static final int MAX_NAMED_ORGANISATIONS = 5;
 
-  private final Map<Component, Health> components = new EnumMap<>(Component.class);
-  private final Map<Figure, Double> figures = new EnumMap<>(Figure.class);
+  private final Map<Component, Health> components = new ConcurrentSkipListMap<>();
+  private final Map<Figure, Double> figures = new ConcurrentSkipListMap<>();
 
   /** Reasons why events are missing although every component may be up. The first one counts. */
   final List<Completeness> faults = new ArrayList<>();

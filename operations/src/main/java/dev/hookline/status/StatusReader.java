@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 
 /**
  * Reads the status of an installation, for {@code hookline status} and for the web page.
@@ -56,15 +57,16 @@ public final class StatusReader {
 
   /** Probes the components, and returns their current state. */
   public Status read() {
-    // The worker's queries run beside ours.
-    CompletableFuture<Optional<Watermark>> watermark =
-        CompletableFuture.supplyAsync(
-            () -> worker.map(WorkerProbe::new).flatMap(WorkerProbe::watermark),
-            request -> new Thread(request, "watermark").start());
     Status status = new Status();
     FlinkClient client = new FlinkClient(flink, FLINK_TIMEOUT);
+    // The worker and Flink are the slowest to answer, so they are asked beside the others.
+    Executor newThread = request -> new Thread(request, "status").start();
+    CompletableFuture<Optional<Watermark>> watermark =
+        CompletableFuture.supplyAsync(
+            () -> worker.map(WorkerProbe::new).flatMap(WorkerProbe::watermark), newThread);
     // Probe the job first and its sinks last, which gives Flink time to fetch the sinks' metrics.
-    JobProbe.read(client, flink, status);
+    CompletableFuture<Void> job =
+        CompletableFuture.runAsync(() -> JobProbe.read(client, flink, status), newThread);
     List<GatewayReading> gateways = GatewayReader.readAll(admins.all());
     new GatewayProbe(gateway, gateways, kafka.map(KafkaConfig::topic)).read(status);
     if (kafka.isPresent() && !status.components().containsKey(Component.KAFKA)) {
@@ -72,6 +74,7 @@ public final class StatusReader {
     }
     ClickHouseProbe.read(clickHouse, status);
     worker.map(WorkerProbe::new).ifPresent(probe -> probe.read(status));
+    job.join();
     ClockProbe.check(status, gateways, client.respondingUrl(), clickHouse, worker);
     if (status.isUp(Component.FLINK)) {
       new SinkProbe(client).read(status);

@@ -87,6 +87,10 @@ final class CredentialFiles {
     command.addAll(List.of("-dname", "CN=Hookline", "-ext", "SAN=ip:127.0.0.1,dns:localhost"));
     command.addAll(List.of("-keystore", generated.getFileName().toString()));
     command.addAll(List.of("-storepass", StackCredentials.KEY_STORE_PASSWORD));
+    // The password is no secret, so hashing it 10,000 times would only slow down each command.
+    for (String use : List.of("keyPbe", "certPbe", "mac")) {
+      command.add("-J-Dkeystore.pkcs12." + use + "IterationCount=1");
+    }
     try {
       Files.deleteIfExists(generated);
       CommandOutput output = CommandOutput.of(directory, KEYTOOL_TIMEOUT, command);
