@@ -1,6 +1,8 @@
 package dev.hookline.factstore;
 
 import dev.hookline.clients.HooklineException;
+import dev.hookline.clients.changes.FeedPosition;
+import dev.hookline.clients.changes.FeedReader;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.ClickHouseException;
 import dev.hookline.clients.clickhouse.Replicas;
@@ -25,6 +27,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -68,17 +71,24 @@ public final class FactStore {
   private final ClickHouseClient clickHouse;
   private final Limits limits;
   private final Consumer<String> beforeStep;
+  private final FeedReader feed;
   private final InsertFinder inserts;
   private final Map<String, OrganisationPlanner> organisations = new ConcurrentSkipListMap<>();
   private final Map<Scope, String> errors = new ConcurrentHashMap<>();
   private final AtomicBoolean hasWorked = new AtomicBoolean(true);
+  private final AtomicBoolean hasWritten = new AtomicBoolean();
   private volatile long writer = RANDOM.nextLong();
-  private InsertPosition position = InsertPosition.START;
+  private FeedPosition position = FeedPosition.START;
   private Instant publishedAt = Instant.EPOCH;
 
   /** Creates a store. The client must be that of ClickHouse's writer user. */
   public FactStore(ClickHouseClient clickHouse) {
     this(clickHouse, Limits.DEFAULT, step -> {});
+  }
+
+  /** Creates a store that shares the positions of the change feed with other readers. */
+  public FactStore(ClickHouseClient clickHouse, Supplier<FeedPosition> feed) {
+    this(clickHouse, feed, Limits.DEFAULT, step -> {});
   }
 
   /**
@@ -88,7 +98,16 @@ public final class FactStore {
    *     computation, and with "part of " and the scope's kind before each incremental update
    */
   FactStore(ClickHouseClient clickHouse, Limits limits, Consumer<String> beforeStep) {
+    this(clickHouse, () -> FeedPosition.read(clickHouse), limits, beforeStep);
+  }
+
+  private FactStore(
+      ClickHouseClient clickHouse,
+      Supplier<FeedPosition> feed,
+      Limits limits,
+      Consumer<String> beforeStep) {
     this.clickHouse = clickHouse;
+    this.feed = new FeedReader(clickHouse, feed);
     this.limits = limits;
     this.beforeStep = beforeStep;
     this.inserts = new InsertFinder(clickHouse);
@@ -121,7 +140,7 @@ public final class FactStore {
     List<Mismatch> mismatches = new ArrayList<>();
     Map<Scope, String> errors = new HashMap<>();
     for (OrganisationPlanner organisation : store.organisations.values()) {
-      organisation.plan(store.position.time());
+      organisation.plan(store.position.readAt());
       organisation.backlog.removeIf(selected.negate());
       for (boolean large : List.of(false, true)) {
         Stream.generate(() -> organisation.backlog.take(large))
@@ -173,7 +192,7 @@ public final class FactStore {
       RuntimeException failure = null;
       for (OrganisationPlanner organisation : organisations.values()) {
         try {
-          organisation.plan(position.time());
+          organisation.plan(position.readAt());
           writeBatch(organisation, /* large= */ false);
         } catch (ClickHouseException e) {
           failure = e;
@@ -220,7 +239,7 @@ public final class FactStore {
   Map<Scope, String> catchUp() {
     poll();
     for (OrganisationPlanner organisation : organisations.values()) {
-      organisation.plan(position.time());
+      organisation.plan(position.readAt());
       do {
         organisation.backlog.endThrottles();
       } while (writeBatch(organisation, /* large= */ false)
@@ -233,18 +252,19 @@ public final class FactStore {
 
   /**
    * Passes new inserts to the organisations' planners, and returns whether there were new objects.
-   * If nothing was inserted, it queries only ClickHouse's metadata.
+   * If nothing was inserted, it sends no query.
    */
   private boolean poll() {
-    InsertPosition next = inserts.position();
-    if (next.time().isBefore(position.time())) {
+    // The facts that were just written may be stale already, or mixed with another writer's.
+    FeedPosition next = hasWritten.getAndSet(false) ? feed.refresh() : feed.poll();
+    if (next.readAt().isBefore(position.readAt())) {
       // The clock was set back, so the times in memory would overstate the progress.
-      position = InsertPosition.START;
+      position = FeedPosition.START;
       publishedAt = Instant.EPOCH;
       organisations.values().forEach(OrganisationPlanner::forgetProgress);
     }
-    boolean continues = next.continues(position);
-    InsertPosition from = continues ? position : InsertPosition.START;
+    boolean continues = InsertFinder.continues(position, next);
+    FeedPosition from = continues ? position : FeedPosition.START;
     if (!continues) {
       // Objects may have vanished, which would make the facts that this store wrote stale. With a
       // new writer id, those facts look like another writer's, and so are recomputed.
@@ -265,7 +285,7 @@ public final class FactStore {
 
   private OrganisationPlanner organisation(String org) {
     return organisations.computeIfAbsent(
-        org, name -> new OrganisationPlanner(clickHouse, name, cache, limits, position.time()));
+        org, name -> new OrganisationPlanner(clickHouse, name, cache, limits, position.readAt()));
   }
 
   /** Computes and writes the organisation's next batch. Returns false if no batch was ready. */
@@ -302,6 +322,7 @@ public final class FactStore {
       }
     }
     hasWorked.set(true);
+    hasWritten.set(true);
     return true;
   }
 
@@ -325,7 +346,7 @@ public final class FactStore {
    * it writes only every 10 seconds.
    */
   private void publish() {
-    Instant polledAt = position.time();
+    Instant polledAt = position.readAt();
     if (hasWorked.getAndSet(false) || polledAt.isAfter(publishedAt.plus(IDLE_PROGRESS_INTERVAL))) {
       Map<String, Instant> progress = new HashMap<>();
       organisations.forEach((org, organisation) -> progress.put(org, organisation.currentAt()));

@@ -1,18 +1,20 @@
 package dev.hookline.factstore;
 
-import dev.hookline.clients.changes.ErasureLabel;
+import dev.hookline.clients.changes.FeedPosition;
+import dev.hookline.clients.changes.TablePosition;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.facts.scope.RepositoryKey;
 import dev.hookline.model.WorkflowRun;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
 /**
  * Finds the rows that were inserted into the object, catalog and fact tables between two {@link
- * InsertPosition positions}.
+ * FeedPosition positions}.
  */
 final class InsertFinder {
   /**
@@ -30,25 +32,6 @@ final class InsertFinder {
               Stream.concat(ScopeMarks.FACT_TABLES.stream(), Stream.of("catalogs")),
               InputTable.ALL.stream().map(InputTable::name))
           .toList();
-
-  private static final String POSITION =
-      """
-      SELECT now64(3) AS time, serverUUID() AS server, toInt64(now()) - uptime() AS server_start,
-          CAST(groupArray((table, (parts, mutations, sweeps))), 'Map(String, Tuple(
-              parts Array(Tuple(first_block Int64, last_block Int64)), mutations Int64, sweeps Map(String, Int64)))') AS tables
-      FROM (
-          SELECT table, arraySort(groupArrayIf(blocks, id = '')) AS parts,
-              toInt64(groupBitXorIf(cityHash64(id, is_done), id != '' AND swept_from = '')) AS mutations,
-              groupArrayIf((id, toInt64OrZero(swept_from)), swept_from != '' AND is_done) AS sweeps
-          FROM (
-              SELECT table, (min_block_number, max_block_number) AS blocks, '' AS id, 0 AS is_done, '' AS swept_from
-              FROM system.parts
-              WHERE database = currentDatabase() AND table IN {tables:Array(String)} AND active AND rows > 0
-              UNION ALL
-              SELECT table, (0, 0), mutation_id, is_done, %s
-              FROM system.mutations WHERE database = currentDatabase() AND table IN {tables:Array(String)})
-          GROUP BY table)"""
-          .formatted(ErasureLabel.FIRST_BLOCK);
 
   private static final String NEW_OBJECTS =
       """
@@ -102,48 +85,69 @@ final class InsertFinder {
   }
 
   /**
-   * Returns a snapshot of the inserts that are visible now, read with one query on {@code
-   * system.parts} and {@code system.mutations}.
+   * Returns whether the tables have only gained rows since an earlier position, so that it is
+   * enough to read the new rows. Returns false after a truncation, a server restart, a failover, or
+   * a mutation other than an erasure's sweep.
    */
-  InsertPosition position() {
-    return clickHouse.one(Sql.of(POSITION).bind("tables", TABLES), InsertPosition.class);
+  static boolean continues(FeedPosition from, FeedPosition to) {
+    return to.isSameServerRun(from)
+        && TABLES.stream()
+            .allMatch(
+                name ->
+                    to.table(name).continues(from.table(name))
+                        && to.table(name).mutations() == from.table(name).mutations());
+  }
+
+  static boolean hasNewRows(FeedPosition from, FeedPosition to, String table) {
+    return condition(from, to, table).isPresent();
+  }
+
+  /** Returns the table's name and a WHERE clause for its new and its swept rows. */
+  static Sql newRows(FeedPosition from, FeedPosition to, String table) {
+    return Conditions.format(
+        "%s WHERE %s", table, condition(from, to, table).orElse(Sql.of("false")));
+  }
+
+  private static Optional<Sql> condition(FeedPosition from, FeedPosition to, String table) {
+    TablePosition now = to.table(table);
+    return now.newRows(now.withoutSweptBlocks(from.table(table)));
   }
 
   /**
    * Returns the newly inserted objects, summarized by table and repository. If {@code from} is
-   * {@link InsertPosition#START}, all rows are new and no ids are listed.
+   * {@link FeedPosition#START}, all rows are new and no ids are listed.
    */
-  List<InsertedRows> objects(InsertPosition from, InsertPosition to) {
-    boolean listsIds = !from.equals(InsertPosition.START);
+  List<InsertedRows> objects(FeedPosition from, FeedPosition to) {
+    boolean listsIds = !from.equals(FeedPosition.START);
     List<Sql> queries = new ArrayList<>();
     for (InputTable<?> table : InputTable.ALL) {
-      if (to.hasNewRows(from, table.name())) {
-        queries.add(newObjects(table, listsIds, to.newRows(from, table.name())));
+      if (hasNewRows(from, to, table.name())) {
+        queries.add(newObjects(table, listsIds, newRows(from, to, table.name())));
       }
     }
-    if (listsIds && to.hasNewRows(from, "issue_transitions")) {
-      Sql transitions = to.newRows(from, "issue_transitions");
+    if (listsIds && hasNewRows(from, to, "issue_transitions")) {
+      Sql transitions = newRows(from, to, "issue_transitions");
       queries.add(Conditions.format(PROJECTS_OF_TRANSITIONS, ChangedIds.MAX_IDS + 1, transitions));
     }
     ReportSelection.HASH_COLUMNS.forEach(
         (table, column) -> {
-          if (listsIds && to.hasNewRows(from, table)) {
+          if (listsIds && hasNewRows(from, to, table)) {
             queries.add(
                 Conditions.format(
                     REPORTS_OF_COMMITS,
                     ChangedIds.MAX_IDS + 1,
                     ReportSelection.CHANGED_ID,
                     column,
-                    to.newRows(from, table)));
+                    newRows(from, to, table)));
           }
         });
     return union(queries, NewObjects.class).stream().map(InsertFinder::insertedRows).toList();
   }
 
   /** Returns the organisations that have a new catalog. */
-  List<String> catalogs(InsertPosition from, InsertPosition to) {
-    Sql query = Conditions.format("SELECT DISTINCT org FROM %s", to.newRows(from, "catalogs"));
-    return to.hasNewRows(from, "catalogs") ? clickHouse.strings(query) : List.of();
+  List<String> catalogs(FeedPosition from, FeedPosition to) {
+    Sql query = Conditions.format("SELECT DISTINCT org FROM %s", newRows(from, to, "catalogs"));
+    return hasNewRows(from, to, "catalogs") ? clickHouse.strings(query) : List.of();
   }
 
   /**
@@ -153,19 +157,19 @@ final class InsertFinder {
    *
    * @param writer the id that the caller stores in its own fact rows
    */
-  List<Scope> staleScopes(InsertPosition from, InsertPosition to, long writer) {
+  List<Scope> staleScopes(FeedPosition from, FeedPosition to, long writer) {
     List<Sql> queries = new ArrayList<>();
     for (String table : ScopeMarks.FACT_TABLES) {
-      if (to.hasNewRows(from, table)) {
+      if (hasNewRows(from, to, table)) {
         queries.add(
-            Conditions.format(WRITTEN_BY_OTHERS, to.newRows(from, table)).bind("writer", writer));
+            Conditions.format(WRITTEN_BY_OTHERS, newRows(from, to, table)).bind("writer", writer));
       }
     }
-    if (!from.equals(InsertPosition.START)
-        && (to.hasNewRows(from, "issues") || to.hasNewRows(from, "fact_issues"))) {
+    if (!from.equals(FeedPosition.START)
+        && (hasNewRows(from, to, "issues") || hasNewRows(from, to, "fact_issues"))) {
       queries.add(
           Conditions.format(
-              FORMER_PROJECTS, to.newRows(from, "issues"), to.newRows(from, "fact_issues")));
+              FORMER_PROJECTS, newRows(from, to, "issues"), newRows(from, to, "fact_issues")));
     }
     return union(queries, Scope.class);
   }

@@ -2,6 +2,7 @@ package dev.hookline.factstore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hookline.clients.changes.FeedPosition;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.model.DeploymentStatus;
@@ -139,7 +140,7 @@ class IncrementalUpdateIT extends FactStoreFixture {
           "INSERT INTO %s FROM (SELECT number + 10 AS n FROM numbers(%d))"
               .formatted(insert, history));
     }
-    InsertPosition before = new InsertFinder(writer).position();
+    FeedPosition before = FeedPosition.read(writer);
     insert(issue(1, 7, "second"));
     Scope ci = new Scope("acme", "ci/github/7");
     Scope issues = new Scope("acme", "issues/github/7");
@@ -148,7 +149,7 @@ class IncrementalUpdateIT extends FactStoreFixture {
       ClickHouseClient counted = MigratedDatabase.writerAt(proxy.address(), STACK.clickHouse());
       Sql runIds = Conditions.in("run_id", List.of("1"));
       Sql issueIds = Conditions.in("id", List.of("1"));
-      new InsertFinder(counted).objects(before, new InsertFinder(writer).position());
+      new InsertFinder(counted).objects(before, FeedPosition.read(writer));
       ScopeMarks.read(counted, List.of(Backlog.Task.rerouted(ci, TIME)));
       CiScopeLoader.withRelatives(new ObjectReader(counted, "acme", bytes -> {}), ci, List.of("1"));
       StoredRows.read(

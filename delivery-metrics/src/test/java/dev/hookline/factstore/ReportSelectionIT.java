@@ -2,6 +2,7 @@ package dev.hookline.factstore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hookline.clients.changes.FeedPosition;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.model.DeploymentReport;
 import dev.hookline.model.Origin;
@@ -58,12 +59,13 @@ class ReportSelectionIT extends FactStoreFixture {
     insert(report("new", "shop-prod", "abcdef12"));
     ClickHouseClient limited = writer.withSettings(Map.of("max_rows_to_read", "90000"));
     InsertFinder log = new InsertFinder(limited);
-    InsertPosition beforePush = log.position();
+    FeedPosition beforePush = FeedPosition.read(limited);
     insert(push(origin(), 7, "abcdef1234"));
 
     ChangedIds ids =
         ChangedIds.sum(
-            log.objects(beforePush, log.position()).stream().map(InsertFinder.InsertedRows::ids));
+            log.objects(beforePush, FeedPosition.read(limited)).stream()
+                .map(InsertFinder.InsertedRows::ids));
 
     assertThat(
             new ObjectReader(limited, "acme", bytes -> {})

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.hookline.clients.changes.FeedPosition;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.clients.gateway.OutgoingDelivery;
@@ -208,7 +209,12 @@ class CommitFetcherIT extends SmallOrganisation {
 
   private CommitFetcher fetcher(ClickHouseClient clickHouse) {
     ApiConfig.Gitea config = new ApiConfig.Gitea(api.url(), new Secret(FakeApiServer.TOKEN));
-    return new CommitFetcher(new GiteaApi(config, api, line -> {}), org, clickHouse, accepted::add);
+    return new CommitFetcher(
+        new GiteaApi(config, api, line -> {}),
+        org,
+        clickHouse,
+        () -> FeedPosition.read(clickHouse),
+        accepted::add);
   }
 
   private void store() {

@@ -4,13 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.hookline.clients.changes.FeedPosition;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.contract.Headers;
 import dev.hookline.contract.WireRecord;
 import dev.hookline.jobs.source.KafkaRecord;
 import dev.hookline.tables.UserTableMigrator;
 import dev.hookline.tables.derived.DerivedTableRefresher;
-import dev.hookline.tables.typed.EventPosition;
 import dev.hookline.tables.typed.TypedTableFiller;
 import dev.hookline.tables.typed.TypedTables;
 import java.nio.file.Files;
@@ -128,7 +128,7 @@ class WebhookPipelineIT extends PipelineFixture {
     ClickHouseClient writer = database.writer();
     new UserTableMigrator(writer, line -> {}).apply(folder, "");
     TypedTableFiller filler =
-        new TypedTableFiller(writer, TypedTables.list(writer).get(0), EventPosition.read(writer));
+        new TypedTableFiller(writer, TypedTables.list(writer).get(0), FeedPosition.read(writer));
     append(merged("a", threeHoursAgo), merged("b", threeHoursAgo));
     awaitEvents(2);
     String older = job.stop();
@@ -139,7 +139,7 @@ class WebhookPipelineIT extends PipelineFixture {
     assertThat(database.value("SELECT count() FROM normalized_events")).isEqualTo("3");
     awaitCountedByHour(3);
     List<String> before = hourlyRows();
-    filler.fill(EventPosition.read(writer), Duration.ofMinutes(5));
+    filler.fill(FeedPosition.read(writer), Duration.ofMinutes(5));
     job.stop();
     append(merged("d", now));
     startFrom(older);
@@ -152,7 +152,7 @@ class WebhookPipelineIT extends PipelineFixture {
     new DerivedTableRefresher(writer, line -> {}).refreshOrEmpty(Duration.ofMinutes(2));
     assertThat(database.lines("SELECT * FROM hookline_own.counts ORDER BY event_id"))
         .containsExactly("a\t1", "b\t1", "c\t1", "d\t1");
-    filler.fill(EventPosition.read(writer), Duration.ofMinutes(5));
+    filler.fill(FeedPosition.read(writer), Duration.ofMinutes(5));
     assertThat(database.lines("SELECT event_id FROM hookline_own.merges WHERE action = 'closed'"))
         .containsExactlyInAnyOrder("a", "b", "c", "d");
   }

@@ -1,5 +1,6 @@
 package dev.hookline.application;
 
+import dev.hookline.clients.changes.FeedPosition;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.progress.CatchUp;
 import java.net.URI;
@@ -13,6 +14,7 @@ import java.util.function.Supplier;
  *
  * @param writer creates a client of ClickHouse's writer; unless {@code hasWriter}, it throws an
  *     error that names the missing setting
+ * @param feed the position of the change feed, which stands still while no event arrives
  * @param gateway where the events that a task reads from an API are sent
  * @param importInterval between the starts of two imports of a connection without webhooks
  * @param journals the writable directory of the imports' journals; present if there are connections
@@ -21,6 +23,7 @@ import java.util.function.Supplier;
 public record TaskContext(
     boolean hasWriter,
     Supplier<ClickHouseClient> writer,
+    Supplier<FeedPosition> feed,
     URI gateway,
     Duration importInterval,
     Optional<Path> journals,

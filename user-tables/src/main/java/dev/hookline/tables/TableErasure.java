@@ -1,6 +1,8 @@
 package dev.hookline.tables;
 
 import dev.hookline.clients.HooklineException;
+import dev.hookline.clients.changes.FeedPosition;
+import dev.hookline.clients.changes.TablePosition;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Replicas;
 import dev.hookline.clients.clickhouse.Sql;
@@ -8,7 +10,6 @@ import dev.hookline.tables.aggregate.Aggregate;
 import dev.hookline.tables.aggregate.AggregateCatalog;
 import dev.hookline.tables.aggregate.AggregateStore;
 import dev.hookline.tables.derived.DerivedTableRefresher;
-import dev.hookline.tables.typed.EventPosition;
 import dev.hookline.tables.typed.TypedColumn;
 import dev.hookline.tables.typed.TypedRowEraser;
 import dev.hookline.tables.typed.TypedTable;
@@ -168,7 +169,10 @@ public final class TableErasure {
    * its own sources and types, and events that arrive meanwhile are held back too.
    */
   public Expiry prepareExpiry(Sql events) {
-    EventPosition position = EventPosition.read(writer);
+    TablePosition position = FeedPosition.read(writer).table(FeedPosition.EVENTS);
+    if (position.replicated()) {
+      Replicas.awaitRunningInserts(writer, List.of(FeedPosition.EVENTS));
+    }
     StringJoiner needed = new StringJoiner(" OR ").add("false");
     List<String> failures = new ArrayList<>();
     for (TypedTable table : TypedTables.list(writer)) {

@@ -1,13 +1,15 @@
 package dev.hookline.tables;
 
+import static java.util.Objects.requireNonNull;
+
+import dev.hookline.clients.changes.FeedPosition;
+import dev.hookline.clients.changes.FeedReader;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.tables.aggregate.Aggregate;
 import dev.hookline.tables.aggregate.AggregateCatalog;
-import dev.hookline.tables.aggregate.AggregateCatalog.Snapshot;
 import dev.hookline.tables.aggregate.AggregateUpdater;
 import dev.hookline.tables.derived.DerivedTable;
 import dev.hookline.tables.derived.DerivedTableTracker;
-import dev.hookline.tables.typed.EventPosition;
 import dev.hookline.tables.typed.TypedTable;
 import dev.hookline.tables.typed.TypedTableUpdater;
 import dev.hookline.tables.typed.TypedTables;
@@ -17,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -29,6 +32,7 @@ import java.util.stream.Stream;
 public final class TableUpdater {
 
   private final ClickHouseClient writer;
+  private final FeedReader feed;
   private final Executor executor;
   private final Executor aggregateExecutor;
   private final Map<TypedTable, TypedTableUpdater> typed = new ConcurrentHashMap<>();
@@ -41,10 +45,20 @@ public final class TableUpdater {
    * Creates an updater, without contacting ClickHouse. The aggregates have their own executor, so
    * that slow rollups delay no typed table.
    */
-  public TableUpdater(ClickHouseClient writer, Executor executor, Executor aggregateExecutor) {
+  public TableUpdater(
+      ClickHouseClient writer,
+      Supplier<FeedPosition> feed,
+      Executor executor,
+      Executor aggregateExecutor) {
     this.writer = writer;
+    this.feed = new FeedReader(writer, feed);
     this.executor = executor;
     this.aggregateExecutor = aggregateExecutor;
+  }
+
+  /** Creates an updater that reads a new position at each poll. */
+  public TableUpdater(ClickHouseClient writer, Executor executor, Executor aggregateExecutor) {
+    this(writer, () -> FeedPosition.read(writer), executor, aggregateExecutor);
   }
 
   /**
@@ -55,7 +69,13 @@ public final class TableUpdater {
    */
   public void poll() {
     try {
-      pollTypedTables();
+      FeedPosition position = feed.poll();
+      listTables(position);
+      typed.values().forEach(updater -> updater.startIfIdle(executor));
+      aggregates.forEach(
+          (aggregate, updater) ->
+              updater.startIfIdle(
+                  requireNonNull(typed.get(aggregate.input())).progress(), aggregateExecutor));
       pollDerivedTables();
       hasPolled = true;
     } catch (RuntimeException e) {
@@ -80,33 +100,20 @@ public final class TableUpdater {
         .toList();
   }
 
-  private void pollTypedTables() {
+  private void listTables(FeedPosition position) {
     List<TypedTable> tables = TypedTables.list(writer);
+    List<Aggregate> shown =
+        AggregateCatalog.listShown(writer).stream()
+            .filter(aggregate -> tables.contains(aggregate.input()))
+            .toList();
     typed.keySet().retainAll(tables);
-    aggregates.keySet().removeIf(aggregate -> !tables.contains(aggregate.input()));
-    if (!tables.isEmpty()) {
-      EventPosition position = EventPosition.read(writer);
-      for (TypedTable table : tables) {
-        typed
-            .computeIfAbsent(table, added -> new TypedTableUpdater(writer, table))
-            .startIfIdle(position, executor);
-      }
-      pollAggregates(position.replicated());
+    aggregates.keySet().retainAll(shown);
+    for (TypedTable table : tables) {
+      typed.computeIfAbsent(table, added -> new TypedTableUpdater(writer, feed, table));
     }
-  }
-
-  private void pollAggregates(boolean isReplicated) {
-    Map<TypedTable, TableProgress> inputs = new HashMap<>();
-    typed.forEach((table, updater) -> inputs.put(table, updater.progress()));
-    List<Snapshot> snapshots = AggregateCatalog.snapshots(writer);
-    aggregates.keySet().retainAll(snapshots.stream().map(Snapshot::aggregate).toList());
-    for (Snapshot snapshot : snapshots) {
-      TableProgress input = inputs.get(snapshot.aggregate().input());
-      if (input != null) {
-        aggregates
-            .computeIfAbsent(snapshot.aggregate(), added -> new AggregateUpdater(writer, snapshot))
-            .startIfIdle(snapshot, input, isReplicated, aggregateExecutor);
-      }
+    for (Aggregate aggregate : shown) {
+      aggregates.computeIfAbsent(
+          aggregate, added -> new AggregateUpdater(writer, feed, aggregate, position));
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.hookline.tables;
 
+import dev.hookline.clients.changes.FeedPosition;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.ClickHouseException;
 import dev.hookline.clients.clickhouse.Sql;
@@ -9,7 +10,6 @@ import dev.hookline.tables.aggregate.AggregateCatalog;
 import dev.hookline.tables.aggregate.AggregateCatalog.AggregateView;
 import dev.hookline.tables.aggregate.AggregateStore;
 import dev.hookline.tables.derived.DerivedTable;
-import dev.hookline.tables.typed.EventPosition;
 import dev.hookline.tables.typed.LostRowFinder;
 import dev.hookline.tables.typed.TypedTable;
 import dev.hookline.tables.typed.TypedTableAuditor;
@@ -170,8 +170,7 @@ public final class UserTables {
 
   private TableComparison compareStored(
       Scope scope, Predicate<String> names, Predicate<Aggregate> kind) {
-    return AggregateCatalog.snapshots(client).stream()
-        .map(AggregateCatalog.Snapshot::aggregate)
+    return AggregateCatalog.listShown(client).stream()
         .filter(aggregate -> kind.test(aggregate) && names.test(aggregate.view(client.database())))
         .map(
             aggregate ->
@@ -188,8 +187,7 @@ public final class UserTables {
    * @return a message for each table that could not be filled
    */
   public List<String> fill() {
-    return TypedTables.fill(
-        client, EventPosition.read(client).lastBlocks().keySet(), Sql.of("true"));
+    return TypedTables.fill(client, FeedPosition.read(client).eventPartitions(), Sql.of("true"));
   }
 
   /** Writes the rows again whose values differ from their payloads, and returns their number. */

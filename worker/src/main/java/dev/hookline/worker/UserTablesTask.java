@@ -1,5 +1,6 @@
 package dev.hookline.worker;
 
+import dev.hookline.clients.changes.FeedPosition;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.tables.TableProgress;
 import dev.hookline.tables.TableUpdater;
@@ -8,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.Supplier;
 
 /**
  * Runs the {@link TableUpdater}. A broken table does not fail the task, because a worker that is
@@ -26,7 +28,11 @@ final class UserTablesTask implements PeriodicTask {
   private final TableUpdater updater;
 
   UserTablesTask(ClickHouseClient writer) {
-    this.updater = new TableUpdater(writer, executor, aggregateExecutor);
+    this(writer, () -> FeedPosition.read(writer));
+  }
+
+  UserTablesTask(ClickHouseClient writer, Supplier<FeedPosition> feed) {
+    this.updater = new TableUpdater(writer, feed, executor, aggregateExecutor);
   }
 
   @Override

@@ -90,7 +90,7 @@ public final class Worker implements AutoCloseable {
         new SharedFeed(
             config.clickhouse().writer().orElse(pipeline.clickHouse()), tracker, System::nanoTime);
     watermark = new WatermarkReader(tracker, feed, pipeline.clickHouse(), this::tableProgress);
-    ApplicationTasks application = Application.load().tasks(config.taskContext(job));
+    ApplicationTasks application = Application.load().tasks(config.taskContext(job, feed));
     AuditTask audit =
         new AuditTask(config, tracker, feed, application.auditCheck(), this::tableProgress);
     List<ScheduledTask> writingTasks = writingTasks(config, application, audit);
@@ -132,7 +132,7 @@ public final class Worker implements AutoCloseable {
   }
 
   private PeriodicTask newTablesTask(WorkerConfig config) {
-    tables = Optional.of(new UserTablesTask(config.requireWriter()));
+    tables = Optional.of(new UserTablesTask(config.requireWriter(), feed));
     return tables.get();
   }
 

@@ -4,6 +4,7 @@ import dev.hookline.alerts.AlertConfig;
 import dev.hookline.alerts.DestinationConfig;
 import dev.hookline.application.TaskContext;
 import dev.hookline.clients.HooklineException;
+import dev.hookline.clients.changes.FeedPosition;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.ClickHouseConfig;
 import dev.hookline.clients.kafka.KafkaConfig;
@@ -26,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /**
  * The worker's settings, described in docs/reference/configuration.md.
@@ -138,10 +140,11 @@ public record WorkerConfig(
   }
 
   /** Returns the settings that an application's tasks need. */
-  public TaskContext taskContext(CatchUp.Wait job) {
+  public TaskContext taskContext(CatchUp.Wait job, Supplier<FeedPosition> feed) {
     return new TaskContext(
         clickhouse.writerPassword().isPresent(),
         this::requireWriter,
+        feed,
         imports.gateway(),
         imports.interval(),
         imports.journals().or(this::connections),

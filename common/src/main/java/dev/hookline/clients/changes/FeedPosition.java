@@ -28,6 +28,9 @@ public record FeedPosition(
   /** The position before the first insert. */
   public static final FeedPosition START = new FeedPosition(Instant.EPOCH, "", 0, 0, Map.of());
 
+  /** The table of the events. */
+  public static final String EVENTS = "normalized_events";
+
   /** The server's start is computed from two values in whole seconds. */
   private static final int MAX_START_JITTER_SECONDS = 2;
 
@@ -88,6 +91,11 @@ public record FeedPosition(
   public TablePosition table(String name) {
     return byTable.getOrDefault(
         name, new TablePosition(name, "", false, 0, List.of(), 0, Map.of()));
+  }
+
+  /** Returns the ids of the partitions that have events. */
+  public Set<String> eventPartitions() {
+    return table(EVENTS).lastBlocks().keySet();
   }
 
   /**

@@ -40,6 +40,9 @@ public record TablePosition(
           AND _block_number BETWEEN {${table}_first:Array(Int64)}[${index}] AND {${table}_last:Array(Int64)}[${index}]
           AND NOT arrayExists(seen -> seen[1] = ${index} AND _block_number BETWEEN seen[2] AND seen[3], {${table}_seen:Array(Array(Int64))})""";
 
+  private static final String COVERED_PARTS =
+      "toInt64(splitByChar('_', _part)[3]) < {next_blocks:Array(Int64)}[indexOf({partitions:Array(String)}, _partition_id)]";
+
   /** The block numbers of a part, and that of its last mutation or 0. */
   public record Part(String partition, long first, long last, long mutation) {
 
@@ -54,6 +57,17 @@ public record TablePosition(
   public SortedMap<String, Long> lastBlocks() {
     return parts.stream()
         .collect(Collectors.toMap(Part::partition, Part::last, Math::max, TreeMap::new));
+  }
+
+  /**
+   * Returns an SQL condition for the parts that have no block after this position's last blocks. On
+   * a replicated table, a running insert can still add such a part.
+   */
+  public Sql coveredParts() {
+    SortedMap<String, Long> last = lastBlocks();
+    return Sql.of(COVERED_PARTS)
+        .bind("partitions", last.keySet())
+        .bind("next_blocks", last.values().stream().map(block -> block + 1).toList());
   }
 
   /**

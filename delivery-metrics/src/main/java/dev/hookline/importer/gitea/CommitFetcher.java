@@ -4,6 +4,7 @@ import static dev.hookline.clients.JsonObjects.object;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.hookline.clients.changes.FeedPosition;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.gateway.OutgoingDelivery;
 import dev.hookline.importer.host.CommitCache;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * Completes Gitea's push webhooks. For each push whose commit list is truncated, or that looks like
@@ -58,11 +60,15 @@ public final class CommitFetcher {
    * @param gateway sends a delivery, and blocks until the gateway has accepted it
    */
   public CommitFetcher(
-      GiteaApi api, String org, ClickHouseClient clickHouse, Consumer<OutgoingDelivery> gateway) {
+      GiteaApi api,
+      String org,
+      ClickHouseClient clickHouse,
+      Supplier<FeedPosition> feed,
+      Consumer<OutgoingDelivery> gateway) {
     this.api = api;
     this.org = org;
     this.gateway = gateway;
-    this.recent = new RecentPushes(clickHouse, org);
+    this.recent = new RecentPushes(clickHouse, feed, org);
   }
 
   /**

@@ -1,5 +1,6 @@
 package dev.hookline.importer.gitea;
 
+import dev.hookline.clients.changes.FeedPosition;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.factstore.InsertWatcher;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * An in-memory copy of Gitea's pushes of the last 7 days, with the commits that they list. The
@@ -54,11 +56,11 @@ final class RecentPushes {
   /** The event ids of the pushes whose fetched commits are stored. */
   private final Set<String> fetched = new HashSet<>();
 
-  RecentPushes(ClickHouseClient clickHouse, String org) {
+  RecentPushes(ClickHouseClient clickHouse, Supplier<FeedPosition> feed, String org) {
     this.clickHouse = clickHouse;
     parameters = Map.of("org", org, "prefix", Push.FETCHED_COMMITS_PREFIX);
-    pushInserts = new InsertWatcher(clickHouse, "pushes");
-    commitInserts = new InsertWatcher(clickHouse, "commits");
+    pushInserts = new InsertWatcher(clickHouse, feed, "pushes");
+    commitInserts = new InsertWatcher(clickHouse, feed, "commits");
   }
 
   /**

@@ -65,7 +65,9 @@ public final class MetricsTasks {
   /** Creates the tasks of one worker, which share one fact store. */
   public static ApplicationTasks create(TaskContext context) {
     Optional<FactStore> facts =
-        context.hasWriter() ? Optional.of(new FactStore(context.writer().get())) : Optional.empty();
+        context.hasWriter()
+            ? Optional.of(new FactStore(context.writer().get(), context.feed()))
+            : Optional.empty();
     return new ApplicationTasks(
         writingTasks(facts, context),
         connection -> tasksOf(connection, context),
@@ -135,7 +137,8 @@ public final class MetricsTasks {
       TaskContext context, String org, ApiConfig.Gitea gitea, Secret secret) {
     GiteaApi api = new GiteaApi(gitea, Sleeper.SYSTEM, LOG::info);
     CommitFetcher fetcher =
-        new CommitFetcher(api, org, context.writer().get(), sender(context, secret));
+        new CommitFetcher(
+            api, org, context.writer().get(), context.feed(), sender(context, secret));
     return new ReportingTask(fetcher::run, fetcher::problems);
   }
 

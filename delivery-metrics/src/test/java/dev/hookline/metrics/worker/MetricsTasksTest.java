@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.application.Application;
 import dev.hookline.application.ApplicationTasks;
+import dev.hookline.clients.changes.FeedPosition;
 import dev.hookline.config.ConnectionStore;
 import dev.hookline.factstore.SampledFactCheck;
 import dev.hookline.reconciler.api.ApiConnection;
@@ -51,6 +52,6 @@ class MetricsTasksTest {
         WorkerConfig.load(
             Checkout.root().resolve("conf/worker.yaml"),
             Map.of("HOOKLINE_ANALYST_PASSWORD", "unused", "HOOKLINE_WRITER_PASSWORD", "unused"));
-    return Application.load().tasks(config.taskContext(() -> {}));
+    return Application.load().tasks(config.taskContext(() -> {}, () -> FeedPosition.START));
   }
 }

@@ -1,5 +1,6 @@
 package dev.hookline.maintenance.erasure;
 
+import dev.hookline.clients.changes.FeedPosition;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.ClickHouseException;
 import dev.hookline.clients.clickhouse.Replicas;
@@ -60,24 +61,19 @@ final class DatabaseSweep {
     List<String> stored = userTables.storedTables();
     // A row in a user's table counts as swept only if it was inserted before the events were swept,
     // so the block numbers are read first.
-    Map<String, List<PartitionHead>> covered =
-        stored.isEmpty() ? Map.of() : PartitionHead.all(writer);
-    Map<String, List<PartitionHead>> heads = PartitionHead.all(writer);
+    FeedPosition position = FeedPosition.read(writer);
     for (MergeTreeTable table : tables) {
       if (table.name().equals(EVENTS)) {
-        sweepTable(table, unswept(table, heads, List.of()));
+        sweepTable(table, position, List.of());
       } else if (!stored.contains(table.name())) {
-        failures.attempt(table.name(), () -> sweepTable(table, unswept(table, heads, tables)));
+        failures.attempt(table.name(), () -> sweepTable(table, position, tables));
       }
     }
     // The sweep of the events adds rows to the users' tables.
-    Map<String, List<PartitionHead>> laterHeads = PartitionHead.all(writer);
+    FeedPosition later = stored.isEmpty() ? position : FeedPosition.read(writer);
     for (MergeTreeTable table : tables) {
       if (stored.contains(table.name())) {
-        List<PartitionHead> coveredHeads = covered.getOrDefault(table.name(), List.of());
-        failures.attempt(
-            table.name(),
-            () -> sweepUserTable(table, unswept(table, laterHeads, List.of()), coveredHeads));
+        failures.attempt(table.name(), () -> sweepUserTable(table, later, position));
       }
     }
     swept.save();
@@ -124,12 +120,9 @@ final class DatabaseSweep {
    *
    * @param sources the tables whose materialized views may write to this table
    */
-  private List<PartitionHead> unswept(
-      MergeTreeTable table, Map<String, List<PartitionHead>> heads, List<MergeTreeTable> sources) {
-    List<PartitionHead> partitions =
-        heads.getOrDefault(table.name(), List.of()).stream()
-            .filter(head -> swept.firstUnsweptBlock(table, head) <= head.lastBlock())
-            .toList();
+  private List<SweptRows> unswept(
+      MergeTreeTable table, FeedPosition position, List<MergeTreeTable> sources) {
+    List<SweptRows> partitions = swept.unswept(table, position);
     if (table.isReplicated() && !partitions.isEmpty()) {
       Stream<MergeTreeTable> feeding = sources.stream().filter(MergeTreeTable::feedsViews);
       Replicas.awaitRunningInserts(
@@ -138,15 +131,16 @@ final class DatabaseSweep {
     return partitions;
   }
 
-  private void sweepTable(MergeTreeTable table, List<PartitionHead> partitions) {
-    for (PartitionHead partition : partitions) {
-      SweptRows rows = begin(table, partition);
+  private void sweepTable(
+      MergeTreeTable table, FeedPosition position, List<MergeTreeTable> sources) {
+    for (SweptRows rows : unswept(table, position, sources)) {
+      report(rows);
       if (!table.name().equals(EVENTS)) {
         sweepRows(rows, events -> {});
       } else if (!sweepEventRows(rows)) {
         continue;
       }
-      swept.markSwept(table, partition);
+      swept.markSwept(rows, position);
       if (table.hasColumn("payload")) {
         // Saves the progress now, because a month of payloads takes too long to sweep again.
         swept.save();
@@ -154,22 +148,18 @@ final class DatabaseSweep {
     }
   }
 
-  private void sweepUserTable(
-      MergeTreeTable table, List<PartitionHead> partitions, List<PartitionHead> covered) {
-    for (PartitionHead partition : partitions) {
+  private void sweepUserTable(MergeTreeTable table, FeedPosition position, FeedPosition covered) {
+    for (SweptRows rows : unswept(table, position, List.of())) {
+      report(rows);
       Runnable beforeChange = () -> journal.beforeChange(table.name());
-      ErasureScope scope =
-          new UserTableScope(writer, scrubber, begin(table, partition), beforeChange);
+      ErasureScope scope = new UserTableScope(writer, scrubber, rows, beforeChange);
       count(table, userTables.erase(table.name(), scope, beforeChange));
-      covered.stream()
-          .filter(head -> head.id().equals(partition.id()))
-          .forEach(head -> swept.markSwept(table, head));
+      swept.markSwept(rows, covered);
     }
   }
 
-  private SweptRows begin(MergeTreeTable table, PartitionHead partition) {
-    progress.accept("erasing in " + table.name() + ", partition " + partition.id());
-    return new SweptRows(table, partition.id(), swept.firstUnsweptBlock(table, partition));
+  private void report(SweptRows rows) {
+    progress.accept("erasing in " + rows.table().name() + ", partition " + rows.partition());
   }
 
   /**

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.hookline.audit.DetachedPartTracker;
 import dev.hookline.clients.HooklineException;
+import dev.hookline.clients.changes.FeedPosition;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.contract.ContentHash;
@@ -161,14 +162,14 @@ public final class ErasureService implements AutoCloseable {
         payload ->
             discovered.addAndGet(
                 given.scrubWithNumbers(payload, FieldRole.TEXT).equals(payload) ? 1 : 0);
-    Map<String, List<PartitionHead>> partitions = PartitionHead.all(writer);
+    FeedPosition position = FeedPosition.read(writer);
     Map<String, Long> counts = new LinkedHashMap<>();
     List<String> stored = userTables.storedTables();
     TableFailures failures = new TableFailures();
     for (MergeTreeTable table : sweptTables(false)) {
-      for (PartitionHead partition : partitions.getOrDefault(table.name(), List.of())) {
-        progress.accept("searching " + table.name() + ", partition " + partition.id());
-        SweptRows rows = new SweptRows(table, partition.id(), 0);
+      for (String partition : position.table(table.name()).lastBlocks().keySet()) {
+        progress.accept("searching " + table.name() + ", partition " + partition);
+        SweptRows rows = new SweptRows(table, partition, 0);
         boolean isUserTable = stored.contains(table.name());
         failures.attempt(
             table.name(),

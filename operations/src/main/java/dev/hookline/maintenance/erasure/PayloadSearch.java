@@ -1,5 +1,6 @@
 package dev.hookline.maintenance.erasure;
 
+import dev.hookline.clients.changes.FeedPosition;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
 import java.util.ArrayList;
@@ -37,11 +38,10 @@ final class PayloadSearch {
     List<String> needles = new ArrayList<>(strings);
     // The Turkish capital İ is normalized to a plain i. Some JSON writers escape the plus sign.
     needles.addAll(List.of("İ", "\\u0130", "\\u002b"));
-    for (PartitionHead month :
-        PartitionHead.all(clickHouse).getOrDefault("normalized_events", List.of())) {
-      progress.accept("reading the payloads of " + month.id());
+    for (String month : FeedPosition.read(clickHouse).eventPartitions()) {
+      progress.accept("reading the payloads of " + month);
       clickHouse.forEachWithPrivate(
-          Sql.of(PAYLOADS).bind("partition", month.id()).bind("read_all", readAll),
+          Sql.of(PAYLOADS).bind("partition", month).bind("read_all", readAll),
           needles,
           String.class,
           reader);

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.hookline.clients.changes.FeedPosition;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Literals;
 import dev.hookline.clients.clickhouse.Sql;
@@ -54,25 +55,35 @@ final class SweepProgress {
         row -> lastBlocks.put(row.partition(), row.block()));
   }
 
-  /**
-   * Returns the first block number that needs a sweep. If the whole partition is swept, the result
-   * is above its last block.
-   */
-  long firstUnsweptBlock(MergeTreeTable table, PartitionHead partition) {
-    // The first block of a replicated table has the number 0.
-    long lastSwept = lastBlocks.getOrDefault(key(table, partition), -1L);
-    // Block numbers start again if a table was emptied.
-    return lastSwept <= partition.lastBlock() ? lastSwept + 1 : 0;
+  /** Returns the rows of a table that need a sweep, for each partition that has some. */
+  List<SweptRows> unswept(MergeTreeTable table, FeedPosition position) {
+    List<SweptRows> rows = new ArrayList<>();
+    position
+        .table(table.name())
+        .lastBlocks()
+        .forEach(
+            (partition, last) -> {
+              // The first block of a replicated table has the number 0.
+              long swept = lastBlocks.getOrDefault(key(table, partition), -1L);
+              if (swept != last) {
+                // Block numbers start again if a table was emptied.
+                rows.add(new SweptRows(table, partition, swept < last ? swept + 1 : 0));
+              }
+            });
+    return rows;
   }
 
-  /** Marks a partition as swept up to its last block, in memory. {@link #save} stores the mark. */
-  void markSwept(MergeTreeTable table, PartitionHead partition) {
-    unsavedRows.add(
-        JsonNodeFactory.instance
-            .objectNode()
-            .put("erasures", erasuresHash)
-            .put("partition", key(table, partition))
-            .put("block", partition.lastBlock()));
+  /** Marks a partition as swept up to a position, in memory. {@link #save} stores the mark. */
+  void markSwept(SweptRows rows, FeedPosition position) {
+    Long last = position.table(rows.table().name()).lastBlocks().get(rows.partition());
+    if (last != null) {
+      unsavedRows.add(
+          JsonNodeFactory.instance
+              .objectNode()
+              .put("erasures", erasuresHash)
+              .put("partition", key(rows.table(), rows.partition()))
+              .put("block", last));
+    }
   }
 
   void save() {
@@ -85,7 +96,7 @@ final class SweepProgress {
     }
   }
 
-  private static String key(MergeTreeTable table, PartitionHead partition) {
-    return table.uuid() + "/" + table.name() + "/" + partition.id();
+  private static String key(MergeTreeTable table, String partition) {
+    return table.uuid() + "/" + table.name() + "/" + partition;
   }
 }

@@ -3,7 +3,6 @@ package dev.hookline.tables.aggregate;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.QueryWords;
 import dev.hookline.clients.clickhouse.Sql;
-import dev.hookline.tables.typed.TableParts;
 import dev.hookline.tables.typed.TypedViewInstaller;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -31,12 +30,9 @@ public final class AggregateCatalog {
       FROM system.tables WHERE database = currentDatabase() || '_own' AND (is_rollup OR startsWith(comment, '%s'))"""
           .formatted(ROLLUP_COMMENT, TypedViewInstaller.CURRENT_COMMENT);
 
-  private static final String SNAPSHOTS =
-      """
-      WITH (SELECT mapFromArrays(groupArray(table), groupArray(parts)) FROM (%s)) AS all_parts
-      SELECT comment, all_parts['typed_' || JSONExtractString(comment, 'input', 'name')] AS input, all_parts[name] AS stored
-      FROM (%s) WHERE name IN (SELECT stored_name FROM (%s))"""
-          .formatted(TableParts.QUERY, TABLES, VIEWS);
+  private static final String SHOWN =
+      "SELECT comment FROM (%s) WHERE name IN (SELECT stored_name FROM (%s))"
+          .formatted(TABLES, VIEWS);
 
   /**
    * The analyst's view of an aggregate.
@@ -52,12 +48,6 @@ public final class AggregateCatalog {
           + (isRollup ? ", file " + file : "");
     }
   }
-
-  /** The parts of an aggregate's typed table, and of its own table. */
-  public record Snapshot(Aggregate aggregate, TableParts input, TableParts stored) {}
-
-  private record SnapshotRow(
-      String comment, List<TableParts.Part> input, List<TableParts.Part> stored) {}
 
   private AggregateCatalog() {}
 
@@ -81,16 +71,9 @@ public final class AggregateCatalog {
     return client.list(Sql.of(VIEWS), AggregateView.class);
   }
 
-  /** Returns the aggregates that have a view. It is one query, however many there are. */
-  public static List<Snapshot> snapshots(ClickHouseClient client) {
-    return client.list(Sql.of(SNAPSHOTS), SnapshotRow.class).stream()
-        .map(
-            row ->
-                new Snapshot(
-                    Aggregate.parse(row.comment()),
-                    new TableParts(row.input()),
-                    new TableParts(row.stored())))
-        .toList();
+  /** Returns the aggregates that have a view. */
+  public static List<Aggregate> listShown(ClickHouseClient client) {
+    return client.strings(Sql.of(SHOWN)).stream().map(Aggregate::parse).toList();
   }
 
   static List<String> tablesStartingWith(ClickHouseClient client, String prefix) {

@@ -1,17 +1,16 @@
 package dev.hookline.tables.aggregate;
 
+import dev.hookline.clients.changes.FeedPosition;
+import dev.hookline.clients.changes.FeedReader;
+import dev.hookline.clients.changes.TablePosition;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.ClickHouseException;
-import dev.hookline.clients.clickhouse.Replicas;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.tables.MissingValues;
 import dev.hookline.tables.TableProgress;
 import dev.hookline.tables.Watermark;
 import dev.hookline.tables.aggregate.AggregateBuild.Result;
-import dev.hookline.tables.aggregate.AggregateCatalog.Snapshot;
-import dev.hookline.tables.typed.TableParts;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -30,16 +29,17 @@ public final class AggregateUpdater {
   private static final int PAUSE_FACTOR = 3;
 
   private final ClickHouseClient writer;
+  private final FeedReader feed;
   private final Aggregate aggregate;
   private final AggregateStore store;
   private final String view;
   private CompletableFuture<Void> run = CompletableFuture.completedFuture(null);
   private long nextRunNanos = System.nanoTime();
 
-  /** All typed rows of this snapshot are added, or are left to a rebuild. */
-  private TableParts added;
+  /** All typed rows up to this position are added, or are left to a rebuild. */
+  private TablePosition added;
 
-  private TableParts stored = new TableParts(List.of());
+  private TablePosition stored;
   private Optional<String> marker = Optional.empty();
   private long inputGeneration;
   private boolean needsBuild = true;
@@ -49,35 +49,38 @@ public final class AggregateUpdater {
   private volatile TableProgress progress;
   private volatile String error = "";
 
-  /** Starts to follow an aggregate from a snapshot, without contacting ClickHouse. */
-  public AggregateUpdater(ClickHouseClient writer, Snapshot first) {
+  /** Starts to follow an aggregate from a position, without contacting ClickHouse. */
+  public AggregateUpdater(
+      ClickHouseClient writer, FeedReader feed, Aggregate aggregate, FeedPosition first) {
     this.writer = writer;
-    this.aggregate = first.aggregate();
+    this.feed = feed;
+    this.aggregate = aggregate;
     this.store = new AggregateStore(writer, aggregate);
     this.view = aggregate.view(writer.database());
-    this.added = first.input();
+    this.added = first.table(aggregate.input().storedName());
+    this.stored = first.table(aggregate.storedName());
     this.progress = TableProgress.unknown(aggregate.storedName());
   }
 
   /**
    * Starts a run, unless the previous run or its pause has not ended.
    *
-   * @param input the typed table's progress from before the snapshot was taken
+   * @param input the typed table's progress, whose rows the feed's latest position covers
    */
-  public synchronized void startIfIdle(
-      Snapshot now, TableProgress input, boolean isReplicated, Executor executor) {
+  public synchronized void startIfIdle(TableProgress input, Executor executor) {
     if (!run.isDone()) {
       return;
     }
+    FeedPosition now = feed.latest();
     needsBuild |=
-        input.generation() != inputGeneration || !now.input().changedSince(added).isEmpty();
+        input.generation() != inputGeneration
+            || !now.table(added.name()).changedPartitions(added).isEmpty();
     inputGeneration = input.generation();
-    if (needsBuild || !now.stored().changedSince(stored).isEmpty()) {
+    if (needsBuild || !now.table(stored.name()).changedPartitions(stored).isEmpty()) {
       publish(Watermark.UNKNOWN);
     }
     if (System.nanoTime() - nextRunNanos >= 0) {
-      run =
-          CompletableFuture.runAsync(() -> update(now, input.watermark(), isReplicated), executor);
+      run = CompletableFuture.runAsync(() -> update(now, input.watermark()), executor);
     }
   }
 
@@ -91,14 +94,17 @@ public final class AggregateUpdater {
     return error;
   }
 
-  private void update(Snapshot now, Watermark watermark, boolean isReplicated) {
+  private void update(FeedPosition now, Watermark watermark) {
     long start = System.nanoTime();
     try {
-      checkStoredParts(now.stored());
-      Optional<Sql> newRows = now.input().insertsSince(added);
-      newRows.ifPresent(rows -> add(rows, isReplicated));
-      added = now.input();
+      checkStoredParts(now.table(stored.name()));
+      Optional<Sql> newRows = now.table(added.name()).newRows(added);
+      newRows.ifPresent(this::add);
+      added = now.table(added.name());
       boolean hasSwapped = continueBuild();
+      if (hasSwapped) {
+        checkStoredParts(feed.refresh().table(stored.name()));
+      }
       if (build == null && !needsBuild && (hasSwapped || newRows.isPresent() || !error.isEmpty())) {
         needsBuild = store.marker().isEmpty(); // a merge can hide a truncation
         failure = store.overflow().map(problem -> view + ": " + problem + ".").orElse("");
@@ -120,8 +126,8 @@ public final class AggregateUpdater {
   }
 
   /** Parts also vanish when any process swaps in a build, but that brings a new marker. */
-  private void checkStoredParts(TableParts now) {
-    if (marker.isEmpty() || !now.changedSince(stored).isEmpty()) {
+  private void checkStoredParts(TablePosition now) {
+    if (marker.isEmpty() || !now.changedPartitions(stored).isEmpty()) {
       Optional<String> earlier = marker;
       marker = store.marker();
       needsBuild |= build == null && (marker.isEmpty() || marker.equals(earlier));
@@ -129,10 +135,7 @@ public final class AggregateUpdater {
     stored = now;
   }
 
-  private void add(Sql newRows, boolean isReplicated) {
-    if (isReplicated) {
-      Replicas.awaitRunningInserts(writer, List.of(aggregate.input().storedName()));
-    }
+  private void add(Sql newRows) {
     long start = System.nanoTime();
     store.add(newRows);
     if (aggregate.rollup() != null) {

@@ -1,6 +1,7 @@
 package dev.hookline.tables.typed;
 
 import dev.hookline.clients.Numbers;
+import dev.hookline.clients.changes.FeedPosition;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.model.Placeholders;
@@ -116,8 +117,7 @@ public final class LostRowFinder {
   }
 
   private List<Page> pages() {
-    return new TypedRowWriter(client, table)
-        .pages(EventPosition.read(client).lastBlocks().keySet());
+    return new TypedRowWriter(client, table).pages(FeedPosition.read(client).eventPartitions());
   }
 
   private long countMissingIn(Page page, String rows) {

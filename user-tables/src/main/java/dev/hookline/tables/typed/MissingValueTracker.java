@@ -1,5 +1,7 @@
 package dev.hookline.tables.typed;
 
+import dev.hookline.clients.changes.FeedPosition;
+import dev.hookline.clients.changes.TablePosition;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.tables.MissingValues;
@@ -28,20 +30,21 @@ final class MissingValueTracker {
   private final ClickHouseClient client;
   private final TypedTable table;
   private MissingValues known = MissingValues.NONE;
-  private TableParts checkedParts = new TableParts(List.of());
+  private TablePosition checkedParts;
   private long checkedGeneration;
 
   MissingValueTracker(ClickHouseClient client, TypedTable table) {
     this.client = client;
     this.table = table;
+    this.checkedParts = FeedPosition.START.table(table.storedName());
   }
 
   /** Returns what the table lacks after a run of its filler. */
-  MissingValues update(TableParts parts, long generation) {
+  MissingValues update(TablePosition parts, long generation) {
     // During a backfill the generation stays 0, so all rows are read only at its start and end.
     if (generation != checkedGeneration
-        || !parts.changedSince(checkedParts).isEmpty()
-        || parts.insertsSince(checkedParts).filter(this::lackOtherValues).isPresent()) {
+        || !parts.changedPartitions(checkedParts).isEmpty()
+        || parts.newRows(checkedParts).filter(this::lackOtherValues).isPresent()) {
       known = readAll();
     }
     checkedParts = parts;

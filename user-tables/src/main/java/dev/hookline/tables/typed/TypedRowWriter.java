@@ -1,5 +1,6 @@
 package dev.hookline.tables.typed;
 
+import dev.hookline.clients.changes.FeedPosition;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Literals;
 import dev.hookline.clients.clickhouse.Sql;
@@ -322,7 +323,7 @@ final class TypedRowWriter {
     String oldCount = before.valueCount(PayloadSql.valueOf(before, "old_text", texts));
     String newCount = after.valueCount(PayloadSql.valueOf(after, "new_text", texts));
     long lost = 0;
-    for (Page page : pages(EventPosition.read(writer).lastBlocks().keySet())) {
+    for (Page page : pages(FeedPosition.read(writer).eventPartitions())) {
       for (Batch batch : batches(inPage(page))) {
         Sql count =
             forBatch(LOST_VALUES, batch)

@@ -1,5 +1,9 @@
 package dev.hookline.tables.typed;
 
+import static dev.hookline.clients.changes.FeedPosition.EVENTS;
+
+import dev.hookline.clients.changes.FeedPosition;
+import dev.hookline.clients.changes.TablePosition;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.tables.Watermark;
@@ -15,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
-import java.util.function.Supplier;
 
 /**
  * Keeps one typed table complete. It finds new events by their block numbers, and compares the ids
@@ -55,7 +58,6 @@ public final class TypedTableFiller {
 
   private final TypedRowWriter rows;
   private final LostRowFinder lostRows;
-  private final Supplier<TableParts> partReader;
 
   /** The partitions that are compared next. */
   private final Set<String> changedPartitions = new HashSet<>();
@@ -67,38 +69,40 @@ public final class TypedTableFiller {
    * Up to where the new events of an organisation are queued, if it could not keep up. Its later
    * events wait in ClickHouse until the queue is empty, which bounds the queue.
    */
-  private final Map<String, EventPosition> behind = new HashMap<>();
+  private final Map<String, FeedPosition> behind = new HashMap<>();
 
   /** The number of lost rows in each page that has any. */
   private final Map<Page, Long> losses = new HashMap<>();
 
-  private EventPosition position;
-  private TableParts parts;
+  private FeedPosition position;
+  private TablePosition parts;
   private long comparedNanos;
   private long recountedNanos = System.nanoTime();
   private long generation = System.nanoTime();
 
   /** Plans the comparison of the events up to a position. */
-  public TypedTableFiller(ClickHouseClient writer, TypedTable table, EventPosition position) {
+  public TypedTableFiller(ClickHouseClient writer, TypedTable table, FeedPosition position) {
     this.rows = new TypedRowWriter(writer, table);
     this.lostRows = new LostRowFinder(writer, table);
-    this.partReader = () -> TableParts.read(writer, table.storedName());
-    this.parts = partReader.get();
+    this.parts = position.table(table.storedName());
     this.position = position;
     planComparison();
     backlogs.values().forEach(backlog -> backlog.mayLackOlderRows = true);
   }
 
   /** Returns whether this filler can go on. Otherwise, and after any failure, make a new filler. */
-  public boolean canContinue(EventPosition now) {
-    return now.continues(position);
+  public boolean canContinue(FeedPosition now) {
+    return now.isSameServerRun(position) && now.table(EVENTS).continues(position.table(EVENTS));
   }
 
   /**
    * Adds the events that were inserted since the last position, and goes on with the comparison of
    * older events. It takes at least one turn, and starts no further turn after the given time.
+   *
+   * @return whether it took a turn, so that the table may have rows that the position lacks
    */
-  public void fill(EventPosition now, Duration time) {
+  public boolean fill(FeedPosition now, Duration time) {
+    followParts(now);
     queueNewEvents(now);
     if (!isComparing() && hasElapsed(COMPARISON_INTERVAL, comparedNanos) && losses.isEmpty()) {
       planComparison();
@@ -108,6 +112,7 @@ public final class TypedTableFiller {
     } else if (!isComparing() && hasElapsed(RECOUNT_INTERVAL, recountedNanos)) {
       recountLosses();
     }
+    boolean hasWork = !backlogs.isEmpty();
     long deadline = System.nanoTime() + time.toNanos();
     while (!backlogs.isEmpty()) {
       String org = backlogs.keySet().iterator().next();
@@ -127,9 +132,14 @@ public final class TypedTableFiller {
     if (!isComparing()) {
       lostRows.recordBackfill();
     }
-    TableParts earlier = parts;
-    parts = partReader.get();
-    changedPartitions.addAll(parts.changedSince(earlier));
+    return hasWork;
+  }
+
+  /** Notes the partitions in which a part of the table was removed or mutated. */
+  void followParts(FeedPosition now) {
+    TablePosition earlier = parts;
+    parts = now.table(earlier.name());
+    changedPartitions.addAll(parts.changedPartitions(earlier));
   }
 
   /** Returns whether all work up to the last position is done. */
@@ -139,7 +149,7 @@ public final class TypedTableFiller {
 
   Watermark watermark() {
     Map<String, Long> times = new HashMap<>();
-    behind.forEach((org, queuedUntil) -> times.put(org, queuedUntil.readAt()));
+    behind.forEach((org, queuedUntil) -> times.put(org, queuedUntil.readAt().toEpochMilli()));
     backlogs.forEach(
         (org, backlog) -> {
           if (backlog.mayLackOlderRows) {
@@ -149,7 +159,7 @@ public final class TypedTableFiller {
           }
         });
     losses.keySet().forEach(page -> times.put(page.org(), 0L));
-    return new Watermark(position.readAt(), times);
+    return new Watermark(position.readAt().toEpochMilli(), times);
   }
 
   /** See {@link dev.hookline.tables.TableProgress}. */
@@ -160,7 +170,7 @@ public final class TypedTableFiller {
   }
 
   /** Returns the table's parts after the last run. */
-  TableParts parts() {
+  TablePosition parts() {
     return parts;
   }
 
@@ -171,7 +181,7 @@ public final class TypedTableFiller {
 
   private void planComparison() {
     comparedNanos = System.nanoTime();
-    planComparison(position.lastBlocks().keySet());
+    planComparison(position.eventPartitions());
   }
 
   private void planComparison(Collection<String> partitions) {
@@ -198,9 +208,9 @@ public final class TypedTableFiller {
     return System.nanoTime() - sinceNanos >= time.toNanos();
   }
 
-  private void queueNewEvents(EventPosition now) {
+  private void queueNewEvents(FeedPosition now) {
     queue(position, now, "org NOT IN {orgs:Array(String)}", behind.keySet());
-    for (Map.Entry<String, EventPosition> org : Map.copyOf(behind).entrySet()) {
+    for (Map.Entry<String, FeedPosition> org : Map.copyOf(behind).entrySet()) {
       if (!hasQueuedNewEvents(org.getKey())) {
         behind.remove(org.getKey());
         queue(org.getValue(), now, "org IN {orgs:Array(String)}", List.of(org.getKey()));
@@ -209,8 +219,9 @@ public final class TypedTableFiller {
     position = now;
   }
 
-  private void queue(EventPosition from, EventPosition to, String filter, Collection<String> orgs) {
-    to.insertsSince(from)
+  private void queue(FeedPosition from, FeedPosition to, String filter, Collection<String> orgs) {
+    to.table(EVENTS)
+        .newRowsUpToHere(from.table(EVENTS))
         .map(inserts -> Sql.of(filter + " AND ${inserts}").with("inserts", inserts))
         .map(events -> rows.batches(events.bind("orgs", List.copyOf(orgs))))
         .orElse(List.of())
@@ -218,7 +229,7 @@ public final class TypedTableFiller {
             batch -> {
               Backlog backlog = backlog(batch.range().org());
               backlog.newEvents.add(batch);
-              backlog.queuedSince = from.readAt();
+              backlog.queuedSince = from.readAt().toEpochMilli();
             });
   }
 

@@ -1,6 +1,7 @@
 package dev.hookline.tables.typed;
 
 import dev.hookline.clients.HooklineException;
+import dev.hookline.clients.changes.FeedPosition;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.ClickHouseException;
 import dev.hookline.clients.clickhouse.Literals;
@@ -254,7 +255,7 @@ public final class TypedTableMigrator {
   /** Returns what the user must know about the rows. */
   private List<String> fill(TypedTable table) {
     ClickHouseClient patient = client.withTimeout(PAGE_TIMEOUT);
-    EventPosition position = EventPosition.read(client);
+    FeedPosition position = FeedPosition.read(client);
     TypedTableFiller filler = new TypedTableFiller(patient, table, position);
     filler.fill(position, FILL_TIME);
     if (!filler.isIdle()) {

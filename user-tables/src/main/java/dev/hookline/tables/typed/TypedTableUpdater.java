@@ -1,5 +1,7 @@
 package dev.hookline.tables.typed;
 
+import dev.hookline.clients.changes.FeedPosition;
+import dev.hookline.clients.changes.FeedReader;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.ClickHouseException;
 import dev.hookline.tables.MissingValues;
@@ -17,6 +19,7 @@ public final class TypedTableUpdater {
   private static final Duration RUN_TIME = Duration.ofSeconds(3);
 
   private final ClickHouseClient writer;
+  private final FeedReader feed;
   private final TypedTable table;
   private final MissingValueTracker missingValues;
   private CompletableFuture<Void> run = CompletableFuture.completedFuture(null);
@@ -25,17 +28,18 @@ public final class TypedTableUpdater {
   private volatile String error = "";
 
   /** Creates an instance, without contacting ClickHouse. */
-  public TypedTableUpdater(ClickHouseClient writer, TypedTable table) {
+  public TypedTableUpdater(ClickHouseClient writer, FeedReader feed, TypedTable table) {
     this.writer = writer;
+    this.feed = feed;
     this.table = table;
     this.missingValues = new MissingValueTracker(writer, table);
     this.progress = TableProgress.unknown(table.checksum());
   }
 
-  /** Starts a run up to the position, unless the previous run has not ended. */
-  public synchronized void startIfIdle(EventPosition position, Executor executor) {
+  /** Starts a run up to the feed's latest position, unless the previous run has not ended. */
+  public synchronized void startIfIdle(Executor executor) {
     if (run.isDone()) {
-      run = CompletableFuture.runAsync(() -> fill(position), executor);
+      run = CompletableFuture.runAsync(() -> fill(feed.latest()), executor);
     }
   }
 
@@ -49,14 +53,16 @@ public final class TypedTableUpdater {
     return error;
   }
 
-  private void fill(EventPosition position) {
+  private void fill(FeedPosition position) {
     String view = writer.database() + "_own." + table.name();
     try {
       if (filler == null || !filler.canContinue(position)) {
         publishUnknown(progress.failure());
         filler = new TypedTableFiller(writer, table, position);
       }
-      filler.fill(position, RUN_TIME);
+      if (filler.fill(position, RUN_TIME)) {
+        filler.followParts(feed.refresh());
+      }
       long lost = filler.lostRows();
       String failure = lost == 0 ? "" : LostRowFinder.describe(view, lost);
       MissingValues missing = missingValues.update(filler.parts(), filler.generation());

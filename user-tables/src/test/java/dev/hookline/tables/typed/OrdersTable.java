@@ -3,6 +3,7 @@ package dev.hookline.tables.typed;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.hookline.clients.changes.FeedPosition;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.schema.MigratedDatabase;
@@ -151,13 +152,12 @@ public record OrdersTable(ClickHouseClient writer, Path folder) {
 
   /** Lets a filler do all the work that it has queued or finds now. */
   public void fill(TypedTableFiller filler) {
-    filler.fill(EventPosition.read(writer), Duration.ofMinutes(5));
+    filler.fill(FeedPosition.read(writer), Duration.ofMinutes(5));
   }
 
   /** Returns a filler as the worker makes it at its start. */
   public TypedTableFiller newFiller() {
-    return new TypedTableFiller(
-        writer, TypedTables.list(writer).get(0), EventPosition.read(writer));
+    return new TypedTableFiller(writer, TypedTables.list(writer).get(0), FeedPosition.read(writer));
   }
 
   /** Returns the view's rows by event id, with spaces between the columns. */

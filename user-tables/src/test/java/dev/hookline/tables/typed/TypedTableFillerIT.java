@@ -2,6 +2,7 @@ package dev.hookline.tables.typed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hookline.clients.changes.FeedPosition;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.tables.UserTables;
@@ -87,7 +88,7 @@ class TypedTableFillerIT {
 
   private void takeTurns(TypedTableFiller filler, int turns) {
     for (int turn = 0; turn < turns; turn++) {
-      filler.fill(EventPosition.read(shop.writer()), Duration.ZERO);
+      filler.fill(FeedPosition.read(shop.writer()), Duration.ZERO);
     }
   }
 

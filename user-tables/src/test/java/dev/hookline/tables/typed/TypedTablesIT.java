@@ -2,6 +2,7 @@ package dev.hookline.tables.typed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hookline.clients.changes.FeedPosition;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.standalone.servers.ServerType;
@@ -330,7 +331,9 @@ class TypedTablesIT {
     shop.store("e1", "{}");
     Sql covered =
         Sql.of("SELECT event_id FROM normalized_events WHERE ${covered}")
-            .with("covered", EventPosition.read(shop.writer()).coveredParts());
+            .with(
+                "covered",
+                FeedPosition.read(shop.writer()).table(FeedPosition.EVENTS).coveredParts());
     assertThat(shop.writer().strings(covered)).containsExactly("e1");
     shop.store("e2", "{}");
     assertThat(shop.writer().strings(covered)).doesNotContain("e2");
