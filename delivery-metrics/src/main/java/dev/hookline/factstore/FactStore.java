@@ -80,6 +80,7 @@ public final class FactStore {
   private volatile long writer = RANDOM.nextLong();
   private FeedPosition position = FeedPosition.START;
   private Instant publishedAt = Instant.EPOCH;
+  private volatile Map<String, Instant> published = Map.of();
 
   /** Creates a store. The client must be that of ClickHouse's writer user. */
   public FactStore(ClickHouseClient clickHouse) {
@@ -217,6 +218,11 @@ public final class FactStore {
     }
   }
 
+  /** Returns the rows that this store last wrote to {@code fact_progress}. Thread-safe. */
+  public Map<String, Instant> publishedProgress() {
+    return published;
+  }
+
   /** Returns the number of scopes that could not be computed. Thread-safe. */
   public int failedScopes() {
     return errors.size();
@@ -260,7 +266,6 @@ public final class FactStore {
     if (next.readAt().isBefore(position.readAt())) {
       // The clock was set back, so the times in memory would overstate the progress.
       position = FeedPosition.START;
-      publishedAt = Instant.EPOCH;
       organisations.values().forEach(OrganisationPlanner::forgetProgress);
     }
     boolean continues = InsertFinder.continues(position, next);
@@ -269,6 +274,7 @@ public final class FactStore {
       // Objects may have vanished, which would make the facts that this store wrote stale. With a
       // new writer id, those facts look like another writer's, and so are recomputed.
       writer = RANDOM.nextLong();
+      publishedAt = Instant.EPOCH;
     }
     List<Scope> stale = inserts.staleScopes(from, next, writer);
     List<InsertedRows> inserted = inserts.objects(from, next);
@@ -343,7 +349,7 @@ public final class FactStore {
   /**
    * Writes to {@code fact_progress} up to which time each organisation's facts are current. An
    * extra row with an empty {@code org} has the earliest of these times. If no batch was computed,
-   * it writes only every 10 seconds.
+   * it writes only once the position has advanced by 10 seconds.
    */
   private void publish() {
     Instant polledAt = position.readAt();
@@ -353,9 +359,12 @@ public final class FactStore {
       progress.put("", progress.values().stream().reduce(polledAt, Timeline::min));
       ByteArrayOutputStream rows = new ByteArrayOutputStream();
       progress.forEach((org, currentAt) -> FactWriter.append(rows, org, currentAt));
-      removeFutureProgress();
+      if (publishedAt.equals(Instant.EPOCH)) {
+        removeFutureProgress();
+      }
       insert("fact_progress (org, current_at)", rows.toByteArray());
       publishedAt = polledAt;
+      published = progress;
     }
   }
 

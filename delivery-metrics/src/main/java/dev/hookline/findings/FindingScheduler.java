@@ -1,5 +1,6 @@
 package dev.hookline.findings;
 
+import dev.hookline.clients.changes.FeedPosition;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.factstore.FactProgress;
@@ -23,8 +24,8 @@ import java.util.TreeMap;
 public final class FindingScheduler {
 
   /**
-   * How often to call {@link #updateDue}. An import is assumed to have finished if it adds no
-   * events between two calls.
+   * How often to call {@link #poll}. An import is assumed to have finished if it adds no events
+   * between two calls.
    */
   public static final Duration POLL_INTERVAL = Duration.ofSeconds(10);
 
@@ -59,6 +60,17 @@ public final class FindingScheduler {
                   AND computed_at <= greatest({now:DateTime64(3, 'UTC')}, now64(3))
                   AND computed_at > (SELECT max(changed_at) FROM recovery_state))""");
 
+  /** Selects the next time at which the clock alone can change the result of {@link #DUE}. */
+  private static final Sql NEXT_DUE =
+      Sql.of(
+          """
+          SELECT toDateTime64(min(since) + INTERVAL 1 HOUR, 3, 'UTC') FROM (
+              SELECT computed_at AS since FROM findings FINAL WHERE computed_at > {now:DateTime64(3, 'UTC')} - INTERVAL 1 HOUR
+              UNION ALL SELECT toStartOfHour({now:DateTime64(3, 'UTC')}))""");
+
+  private static final List<String> INPUTS =
+      List.of("events_by_hour", "findings", "recovery_state");
+
   private record Due(String org, long pastEvents) {}
 
   /**
@@ -72,6 +84,9 @@ public final class FindingScheduler {
   private final Map<String, Pending> pending = new HashMap<>();
   private final Map<String, Instant> tokensFullAt = new HashMap<>();
   private Instant polledAt = Instant.EPOCH;
+  private FeedPosition checked = FeedPosition.START;
+  private Map<String, Instant> checkedProgress = Map.of();
+  private Instant nextDue = Instant.EPOCH;
 
   public FindingScheduler(ClickHouseClient writer) {
     this.writer = writer;
@@ -90,14 +105,34 @@ public final class FindingScheduler {
     return due;
   }
 
-  /** Updates the findings that are due. If one organisation fails, the others are still updated. */
-  public void updateDue() {
-    updateDue(new FactProgress(writer).read());
+  /**
+   * Calls {@link #updateDue} if findings are due. It sends no query unless their inputs have
+   * changed, an hour has ended, or the facts that they wait for have advanced.
+   *
+   * @param progress the rows that the worker last wrote to {@code fact_progress}
+   */
+  public void poll(FeedPosition position, Map<String, Instant> progress) {
+    Instant now = position.readAt();
+    boolean isTime = !now.isBefore(nextDue) || now.isBefore(checked.readAt());
+    boolean hasNewFacts =
+        pending.isEmpty()
+            ? !progress.keySet().equals(checkedProgress.keySet())
+            : !progress.equals(checkedProgress);
+    if (isTime || hasNewFacts || position.hasChanged(checked, INPUTS)) {
+      if (!pending.isEmpty() || !due(writer, now).isEmpty()) {
+        updateDue(new FactProgress(writer).read());
+      }
+      if (isTime || position.hasChanged(checked, List.of("findings"))) {
+        nextDue = writer.one(NEXT_DUE.bind("now", now), Instant.class);
+      }
+      checked = position;
+      checkedProgress = progress;
+    }
   }
 
   /**
-   * Like {@link #updateDue()}, but takes the current time and the progress of the facts from the
-   * given reading.
+   * Updates the findings that are due at the time of a reading. If one organisation fails, the
+   * others are still updated.
    */
   public void updateDue(FactProgress.Reading facts) {
     Instant now = facts.now();

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hookline.application.UpdateInProgressException;
+import dev.hookline.clients.changes.FeedPosition;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.model.Tag;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.testsupport.proxy.ClickHouseProxy;
@@ -14,7 +16,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -280,5 +284,31 @@ class FactStoreFaultsIT extends FactStoreFixture {
 
   private static void kill() {
     throw new IllegalStateException("killed");
+  }
+
+  @Test
+  void aLookWithoutNewObjectsCostsOnlyTheInsertOfTheProgress() throws IOException {
+    List<String> queries = new CopyOnWriteArrayList<>();
+    try (ClickHouseProxy proxy = new ClickHouseProxy(STACK.clickHouse().httpUrl())) {
+      proxy.beforeRequest(queries::add);
+      ClickHouseClient counted = MigratedDatabase.writerAt(proxy.address(), STACK.clickHouse());
+      AtomicReference<FeedPosition> shared = new AtomicReference<>(FeedPosition.read(writer));
+      FactStore idle = new FactStore(counted, shared::get);
+      idle.update();
+      idle.update();
+      queries.clear();
+
+      idle.update();
+      assertThat(queries).isEmpty();
+
+      FeedPosition now = FeedPosition.read(writer);
+      Instant later = now.readAt().plusSeconds(60);
+      shared.set(
+          new FeedPosition(
+              later, now.server(), now.serverStart(), now.definitions(), now.byTable()));
+      idle.update();
+      assertThat(queries).hasSize(1);
+      assertThat(idle.publishedProgress()).containsEntry("acme", later);
+    }
   }
 }

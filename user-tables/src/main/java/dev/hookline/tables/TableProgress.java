@@ -7,8 +7,8 @@ import java.util.Objects;
  *
  * @param id identifies the table and its definition, because a watermark holds only for that
  *     definition
- * @param refreshedAt the start of the refresh that the watermark describes; 0 if the table has no
- *     schedule
+ * @param refreshedAt the start of the refresh that the watermark describes, which is up to a minute
+ *     early after a time without events; 0 if the table has no schedule
  * @param generation changes whenever rows behind the watermark may have changed, as in a backfill,
  *     so that the tables downstream are computed again; 0 while they are still changing
  * @param failure why the table cannot be completed, and what to do; else an empty string. It quotes

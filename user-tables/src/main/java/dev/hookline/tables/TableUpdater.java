@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -38,6 +39,10 @@ public final class TableUpdater {
   private final Map<TypedTable, TypedTableUpdater> typed = new ConcurrentHashMap<>();
   private final Map<Aggregate, AggregateUpdater> aggregates = new ConcurrentHashMap<>();
   private final Map<String, DerivedTableTracker> derived = new HashMap<>();
+  private FeedPosition definitionsAt = FeedPosition.START;
+  private FeedPosition derivedTablesAt = FeedPosition.START;
+  private List<DerivedTable> derivedTables = List.of();
+  private long listedNanos;
   private volatile List<TableProgress> derivedProgress = List.of();
   private volatile boolean hasPolled;
 
@@ -63,22 +68,30 @@ public final class TableUpdater {
 
   /**
    * Starts the work that is due, and waits for none of it, so a slow table holds up no other table.
-   * Call it every few seconds. Without new events, it reads only ClickHouse's metadata.
+   * Call it every few seconds. It sends no query while the feed shows no change that concerns a
+   * table, except that it lists any derived tables for each new position.
    *
    * @throws dev.hookline.clients.HooklineException if the tables cannot be listed
    */
   public void poll() {
     try {
       FeedPosition position = feed.poll();
-      listTables(position);
+      boolean isRedefined =
+          !position.isSameServerRun(definitionsAt)
+              || position.definitions() != definitionsAt.definitions();
+      if (isRedefined) {
+        listTables(position);
+      }
       typed.values().forEach(updater -> updater.startIfIdle(executor));
       aggregates.forEach(
           (aggregate, updater) ->
               updater.startIfIdle(
                   requireNonNull(typed.get(aggregate.input())).progress(), aggregateExecutor));
-      pollDerivedTables();
+      pollDerivedTables(isRedefined);
+      definitionsAt = position;
       hasPolled = true;
     } catch (RuntimeException e) {
+      definitionsAt = FeedPosition.START;
       hasPolled = false; // ClickHouse may come back without some of its rows
       throw e;
     }
@@ -127,17 +140,24 @@ public final class TableUpdater {
     return progress;
   }
 
-  private void pollDerivedTables() {
+  private void pollDerivedTables(boolean isRedefined) {
     Map<String, TableProgress> inputs = storedProgress();
-    List<DerivedTable> tables = DerivedTable.list(writer);
-    derived.keySet().retainAll(tables.stream().map(DerivedTable::uuid).toList());
-    long now = tables.isEmpty() ? 0 : new UserTables(writer).now();
+    FeedPosition position = feed.latest();
+    boolean isNew = !position.equals(derivedTablesAt);
+    if (isRedefined
+        || derived.values().stream().anyMatch(tracker -> isNew || tracker.needsListing(inputs))) {
+      derivedTables = DerivedTable.list(writer);
+      derivedTablesAt = position;
+      listedNanos = System.nanoTime();
+      derived.keySet().retainAll(derivedTables.stream().map(DerivedTable::uuid).toList());
+    }
+    long millisSinceListing = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - listedNanos);
     List<TableProgress> progress = new ArrayList<>();
-    for (DerivedTable table : tables) {
+    for (DerivedTable table : derivedTables) {
       progress.add(
           derived
               .computeIfAbsent(table.uuid(), added -> new DerivedTableTracker(writer, table))
-              .poll(table, inputs, now));
+              .poll(table, inputs, position, table.listedAt() + millisSinceListing));
     }
     derivedProgress = progress;
   }

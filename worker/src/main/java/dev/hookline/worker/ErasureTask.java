@@ -1,8 +1,10 @@
 package dev.hookline.worker;
 
+import dev.hookline.clients.changes.FeedPosition;
 import dev.hookline.maintenance.erasure.ErasureService;
 import dev.hookline.task.PeriodicTask;
 import java.time.Duration;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -18,15 +20,17 @@ final class ErasureTask implements PeriodicTask {
   private static final Logger LOG = LoggerFactory.getLogger(ErasureTask.class);
 
   private final ErasureService erasures;
+  private final Supplier<FeedPosition> feed;
 
-  ErasureTask(ErasureService erasures) {
+  ErasureTask(ErasureService erasures, Supplier<FeedPosition> feed) {
     this.erasures = erasures;
+    this.feed = feed;
   }
 
   @Override
   public void runOnce() {
     try {
-      erasures.sweepNew(step -> {});
+      erasures.sweepIfChanged(feed.get());
     } finally {
       erasures.warnings().forEach(LOG::warn);
     }

@@ -85,7 +85,7 @@ public final class MetricsTasks {
             "large-facts", () -> largeFactsTask(facts.orElseThrow()), LARGE_FACTS_INTERVAL),
         new ScheduledTask(
             "findings",
-            () -> new FindingScheduler(context.writer().get())::updateDue,
+            () -> findingsTask(facts.orElseThrow(), context),
             FindingScheduler.POLL_INTERVAL));
   }
 
@@ -121,6 +121,11 @@ public final class MetricsTasks {
             facts.staleScopes().stream()
                 .map(scope -> fault.formatted(scope.name(), scope.org()))
                 .toList());
+  }
+
+  private static PeriodicTask findingsTask(FactStore facts, TaskContext context) {
+    FindingScheduler scheduler = new FindingScheduler(context.writer().get());
+    return () -> scheduler.poll(context.feed().get(), facts.publishedProgress());
   }
 
   /** Returns the task that fetches missing ancestors of deployed commits from GitHub. */

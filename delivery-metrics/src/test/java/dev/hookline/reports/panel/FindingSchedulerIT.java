@@ -2,6 +2,7 @@ package dev.hookline.reports.panel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hookline.clients.changes.FeedPosition;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.factstore.FactProgress;
@@ -11,11 +12,14 @@ import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.status.RecoveryState;
 import dev.hookline.testsupport.junit.ServersExtension;
+import dev.hookline.testsupport.proxy.ClickHouseProxy;
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -146,6 +150,34 @@ class FindingSchedulerIT {
     computationsIn(1);
 
     assertThat(FindingScheduler.due(client, now)).isEmpty();
+  }
+
+  @Test
+  void aPollSendsNoQueryUntilAnInputChangesOrTheHourEnds() throws IOException {
+    List<String> queries = new CopyOnWriteArrayList<>();
+    try (ClickHouseProxy proxy = new ClickHouseProxy(SERVERS.clickHouse().httpUrl())) {
+      proxy.beforeRequest(queries::add);
+      FindingScheduler polled =
+          new FindingScheduler(MigratedDatabase.writerAt(proxy.address(), SERVERS.clickHouse()));
+      polled.poll(positionAt(now), Map.of("acme", now));
+      queries.clear();
+
+      polled.poll(positionAt(now.plusSeconds(60)), Map.of("acme", now.plusSeconds(60)));
+      assertThat(queries).isEmpty();
+
+      addEvent("github", Duration.ofMinutes(5));
+      polled.poll(positionAt(now.plusSeconds(120)), Map.of("acme", now));
+      assertThat(queries).hasSize(1);
+
+      polled.poll(positionAt(now.plus(Duration.ofHours(1))), Map.of("acme", now));
+      assertThat(queries).anyMatch(query -> query.contains("fact_scopes"));
+    }
+  }
+
+  private static FeedPosition positionAt(Instant time) {
+    FeedPosition read = FeedPosition.read(client);
+    return new FeedPosition(
+        time, read.server(), read.serverStart(), read.definitions(), read.byTable());
   }
 
   private void addEvent(String source, Duration age) {

@@ -109,6 +109,11 @@ final class DatabaseSweep {
     journal.refreshIfDue();
   }
 
+  /** Returns whether a refresh was due, which a later sweep may have to finish. */
+  boolean hadRefreshes() {
+    return journal.hasEntries();
+  }
+
   /** Returns each table that could not be swept, with the cause. */
   List<String> failures() {
     return failures.messages();

@@ -18,6 +18,7 @@ import dev.hookline.schema.Schema;
 import dev.hookline.tables.TableErasure;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -97,6 +98,12 @@ public final class ErasureService implements AutoCloseable {
    * process may have been killed between sweeping the tables and recomputing the activity.
    */
   private boolean needsRecount = true;
+
+  /** The erasures of the last sweep, and a position up to which it left nothing to do. */
+  private Set<Erasure> sweptErasures = Set.of();
+
+  private FeedPosition sweptUntil = FeedPosition.START;
+  private boolean hadRefreshes;
 
   /** Creates a service that erases in ClickHouse, and in the outbox if one is configured. */
   public ErasureService(ClickHouseClient writer, ErasureConfig config, OutboxConfig outbox) {
@@ -230,6 +237,39 @@ public final class ErasureService implements AutoCloseable {
   }
 
   /**
+   * Like {@link #sweepNew}, but sends ClickHouse no query if the feed shows nothing to sweep since
+   * the last call.
+   */
+  public void sweepIfChanged(FeedPosition position) {
+    warnings.clear();
+    if (needsSweep(position)) {
+      sweptUntil = FeedPosition.START;
+      sweepNew(step -> {});
+      sweptUntil = position;
+    } else if (!sweptErasures.isEmpty() && outbox.isPresent()) {
+      Scrubber scrubber = new Scrubber(store.key(sweptErasures), sweptErasures);
+      outbox.get().run(scrubber, hash(sweptErasures), /* allRows= */ false);
+    }
+  }
+
+  private boolean needsSweep(FeedPosition position) {
+    if (position.hasChanged(sweptUntil, List.of("erasures"))
+        || !sweptErasures.containsAll(store.readFile())) {
+      return true;
+    }
+    // Two tables change without any event, and have no person's name.
+    Set<String> tables = new HashSet<>(position.tables());
+    tables.remove("erasure_sweeps");
+    ApplicationSchema.INSTALLED.ifPresent(
+        schema -> tables.remove(schema.computedPrefix() + "progress"));
+    // A killed sweep leaves staging tables, which a later one completes or drops.
+    return !sweptErasures.isEmpty()
+        && (hadRefreshes
+            || position.hasChanged(sweptUntil, tables)
+            || tables.stream().anyMatch(StagingTables::isStaging));
+  }
+
+  /**
    * Replaces the erased strings in the selected events, even if they were swept before. Call it
    * before their payloads are deleted. Without the payload, a sweep cannot tell that values in a
    * user's table belong to an erased person.
@@ -249,6 +289,7 @@ public final class ErasureService implements AutoCloseable {
   private Map<String, Long> run(boolean allRows, Consumer<String> progress) {
     warnings.clear();
     Set<Erasure> erasures = store.synchronize(List.of());
+    sweptErasures = erasures;
     if (erasures.isEmpty()) {
       return Map.of();
     }
@@ -266,6 +307,7 @@ public final class ErasureService implements AutoCloseable {
     }
     needsRecount = false;
     sweep.refresh(allRows);
+    hadRefreshes = sweep.hadRefreshes();
     if (outbox.isPresent()) {
       progress.accept("erasing in the outbox");
       count(counts, OUTBOX, outbox.get().run(scrubber, hash(erasures), allRows));

@@ -51,17 +51,21 @@ final class ErasureStore {
     }
   }
 
+  Set<Erasure> readFile() {
+    return parse(read(LIST_FILE).orElse("").lines());
+  }
+
   /** Returns the erasures in the table and in the file, without synchronizing the two. */
   Set<Erasure> readAll() {
     Set<Erasure> erasures = new HashSet<>(readTable());
-    erasures.addAll(parse(read(LIST_FILE).orElse("").lines()));
+    erasures.addAll(readFile());
     return erasures;
   }
 
   /** Adds erasures, copies missing erasures between the table and the file, and returns all. */
   Set<Erasure> synchronize(Collection<Erasure> added) {
     Set<Erasure> inTable = readTable();
-    Set<Erasure> inFile = parse(read(LIST_FILE).orElse("").lines());
+    Set<Erasure> inFile = readFile();
     Set<Erasure> erasures = new HashSet<>(added);
     erasures.addAll(inTable);
     erasures.addAll(inFile);

@@ -115,6 +115,11 @@ final class RefreshJournal {
     remove(finished);
   }
 
+  /** Returns whether this sweep has found or added an entry. */
+  boolean hasEntries() {
+    return !entries.isEmpty();
+  }
+
   private boolean hasEntry(String table) {
     return entries.stream().anyMatch(entry -> entry.id().endsWith("/" + table));
   }

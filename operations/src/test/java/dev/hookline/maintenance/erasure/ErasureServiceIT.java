@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hookline.audit.HourComparison;
 import dev.hookline.audit.ObjectComparison;
+import dev.hookline.clients.changes.FeedPosition;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.kafka.OffsetRanges;
 import dev.hookline.maintenance.rebuild.Rebuild;
@@ -19,6 +20,7 @@ import dev.hookline.schema.ApplicationSchema;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.testsupport.junit.ServersExtension;
+import dev.hookline.testsupport.proxy.ClickHouseProxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -26,6 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -183,6 +186,31 @@ class ErasureServiceIT {
     erasures.sweepNew(step -> {});
 
     assertErased();
+  }
+
+  @Test
+  @Order(3)
+  void theWorkerSendsNoQueryUntilATableChanges() throws Exception {
+    AtomicInteger queries = new AtomicInteger();
+    try (ClickHouseProxy proxy = new ClickHouseProxy(STACK.clickHouse().httpUrl());
+        ErasureService worker =
+            new ErasureService(
+                MigratedDatabase.writerAt(proxy.address(), STACK.clickHouse()),
+                ErasureConfigs.in(home.resolve("erasures")),
+                OutboxConfig.at(STACK.postgres().endpoint()))) {
+      worker.sweepIfChanged(FeedPosition.read(writer));
+      worker.sweepIfChanged(FeedPosition.read(writer));
+      proxy.beforeRequest(query -> queries.incrementAndGet());
+
+      sendMessage("while idle");
+      worker.sweepIfChanged(FeedPosition.read(writer));
+      assertThat(queries).hasValue(0);
+      assertErased();
+
+      run("INSERT INTO audits (audited_at, report) VALUES (now() + 200, 'barbara')");
+      worker.sweepIfChanged(FeedPosition.read(writer));
+      assertErased();
+    }
   }
 
   @Test

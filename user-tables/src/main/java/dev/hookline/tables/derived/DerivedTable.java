@@ -18,6 +18,7 @@ import java.util.List;
  * @param error the name of the last refresh's error, or an empty string. It omits the message,
  *     which can quote a payload
  * @param errorCode the code of that error, or 0
+ * @param listedAt when this was read, like {@code refreshedAt} and never before it
  */
 public record DerivedTable(
     String name,
@@ -31,7 +32,8 @@ public record DerivedTable(
     long refreshedAt,
     long refreshMillis,
     String error,
-    int errorCode) {
+    int errorCode,
+    long listedAt) {
 
   /**
    * A user's copy of a table has the same comment, but another name. An erasure cancels a refresh
@@ -41,7 +43,8 @@ public record DerivedTable(
       """
       SELECT name, database || '.' || name AS view, toString(tables.uuid) AS uuid, comment,
           extract(comment, '^Managed by hookline migrate: (.+), checksum') AS file, as_select AS query,
-          ifNull(toInt64(total_rows), -1) AS rows, state, refreshed_at, refresh_millis, error, error_code
+          ifNull(toInt64(total_rows), -1) AS rows, state, refreshed_at, refresh_millis, error, error_code,
+          toInt64(nowInBlock()) * 1000 AS listed_at
       FROM (SELECT database, name, uuid, comment, as_select, total_rows FROM system.tables
           WHERE database = {own:String} AND engine = 'MaterializedView') AS tables
       LEFT JOIN (

@@ -1,5 +1,6 @@
 package dev.hookline.tables.derived;
 
+import dev.hookline.clients.changes.FeedPosition;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.tables.MissingValues;
@@ -20,22 +21,23 @@ import java.util.stream.Stream;
  *
  * <p>ClickHouse refreshes on a schedule, which may be days. So the tracker starts a refresh itself
  * if the last one may have read incomplete tables, if it was interrupted, or if the table was
- * emptied. Not thread-safe.
+ * emptied.
+ *
+ * <p>While no event arrives, the feed's position stands still for up to a minute, and so do the
+ * watermarks of the inputs. That time is no lag, so the tracker reports a refresh as earlier by the
+ * time for which its inputs had nothing to do. The watermark itself is never raised. Not
+ * thread-safe.
  */
 public final class DerivedTableTracker {
 
-  /** The combined progress of the tables that the query reads. */
-  private record Inputs(Watermark watermark, List<Long> generations) {
-
-    static final Inputs UNKNOWN = new Inputs(Watermark.UNKNOWN, List.of());
-
-    static Inputs of(List<TableProgress> tables) {
-      return new Inputs(
-          tables.stream()
-              .map(TableProgress::watermark)
-              .reduce(Watermark.at(Long.MAX_VALUE), Watermark::min),
-          tables.stream().map(TableProgress::generation).toList());
-    }
+  /**
+   * The combined progress of the tables that the query reads.
+   *
+   * @param caughtUpAt the last poll at which they had reached the feed's position, in epoch
+   *     milliseconds
+   */
+  private record Inputs(Watermark watermark, List<Long> generations, long caughtUpAt) {
+    static final Inputs UNKNOWN = new Inputs(Watermark.UNKNOWN, List.of(), 0);
   }
 
   private final ClickHouseClient writer;
@@ -44,6 +46,8 @@ public final class DerivedTableTracker {
   private Inputs atPreviousPoll;
   private Inputs beforeNextRefresh;
   private Inputs beforeLastRefresh;
+  private long caughtUpAt;
+  private boolean hasRequestedRefresh;
 
   /**
    * Starts to follow a table. Its last refresh counts only if it has rows and reads no typed table.
@@ -56,9 +60,18 @@ public final class DerivedTableTracker {
                 AggregateCatalog.readBy(table.query(), writer).stream().map(Aggregate::storedName))
             .toList();
     previous = table;
-    atPreviousPoll = inputNames.isEmpty() ? Inputs.of(List.of()) : Inputs.UNKNOWN;
+    atPreviousPoll = inputNames.isEmpty() ? inputs(Map.of()) : Inputs.UNKNOWN;
     beforeNextRefresh = atPreviousPoll;
     beforeLastRefresh = table.rows() > 0 ? atPreviousPoll : Inputs.UNKNOWN;
+  }
+
+  /**
+   * Returns whether the next poll needs a new listing, although the feed's position is the same.
+   */
+  public boolean needsListing(Map<String, TableProgress> typed) {
+    return hasRequestedRefresh
+        || (!previous.isIdle() && previous.failure().isEmpty())
+        || !inputs(typed).equals(atPreviousPoll);
   }
 
   /**
@@ -68,12 +81,12 @@ public final class DerivedTableTracker {
    *     {@code table} was read
    * @param now on ClickHouse's clock, in epoch milliseconds, from after {@code table} was read
    */
-  public TableProgress poll(DerivedTable table, Map<String, TableProgress> typed, long now) {
-    Inputs inputs =
-        Inputs.of(
-            inputNames.stream()
-                .map(name -> typed.getOrDefault(name, TableProgress.unknown(name)))
-                .toList());
+  public TableProgress poll(
+      DerivedTable table, Map<String, TableProgress> typed, FeedPosition position, long now) {
+    if (inputs(typed).watermark().oldest() >= position.readAt().toEpochMilli()) {
+      caughtUpAt = now;
+    }
+    Inputs inputs = inputs(typed);
     follow(table, inputs);
     // After its clock was set back, ClickHouse would wait until it has reached that time again.
     boolean isValid =
@@ -84,14 +97,38 @@ public final class DerivedTableTracker {
         isValid
             ? beforeLastRefresh.watermark().min(Watermark.at(table.refreshedAt()))
             : Watermark.UNKNOWN;
-    if (!TableState.isRecent(watermark.oldest(), table.refreshedAt())
-        && TableState.isRecent(inputs.watermark().oldest(), now)
-        && table.isIdle()
-        && table.failure().isEmpty()) {
+    long due = due(table.refreshedAt(), watermark.oldest());
+    hasRequestedRefresh =
+        !TableState.isRecent(watermark.oldest(), due)
+            && TableState.isRecent(inputs.watermark().oldest(), now)
+            && table.isIdle()
+            && table.failure().isEmpty();
+    if (hasRequestedRefresh) {
       writer.execute(Sql.of("SYSTEM REFRESH VIEW " + table.view()));
     }
-    return new TableProgress(
-        table.uuid(), watermark, table.refreshedAt(), 0, "", MissingValues.NONE);
+    return new TableProgress(table.uuid(), watermark, due, 0, "", MissingValues.NONE);
+  }
+
+  /**
+   * Returns the start of the last refresh, less the idle time if it would seem to lag otherwise.
+   */
+  private long due(long refreshedAt, long watermark) {
+    long idleMillis = Math.min(beforeLastRefresh.caughtUpAt(), refreshedAt) - watermark;
+    boolean seemsToLag = watermark > 0 && !TableState.isRecent(watermark, refreshedAt);
+    return seemsToLag && idleMillis > 0 ? refreshedAt - idleMillis : refreshedAt;
+  }
+
+  private Inputs inputs(Map<String, TableProgress> typed) {
+    List<TableProgress> tables =
+        inputNames.stream()
+            .map(name -> typed.getOrDefault(name, TableProgress.unknown(name)))
+            .toList();
+    return new Inputs(
+        tables.stream()
+            .map(TableProgress::watermark)
+            .reduce(Watermark.at(Long.MAX_VALUE), Watermark::min),
+        tables.stream().map(TableProgress::generation).toList(),
+        caughtUpAt);
   }
 
   private void follow(DerivedTable table, Inputs inputs) {
