@@ -27,8 +27,8 @@ import java.util.stream.Stream;
  * Keeps all the users' tables up to date, and knows until when each is complete. Nothing is
  * attached to the job's inserts, so no table can stop the job.
  *
- * <p>The progress is kept only in memory, so it cannot outlive the rows that it describes. Several
- * updaters may run at once. Only {@link #progress} is thread-safe.
+ * <p>The watermarks are kept only in memory, so they cannot outlive the rows that they describe.
+ * Several updaters may run at once. Only {@link #progress} is thread-safe.
  */
 public final class TableUpdater {
 
@@ -84,9 +84,7 @@ public final class TableUpdater {
       }
       typed.values().forEach(updater -> updater.startIfIdle(executor));
       aggregates.forEach(
-          (aggregate, updater) ->
-              updater.startIfIdle(
-                  requireNonNull(typed.get(aggregate.input())).progress(), aggregateExecutor));
+          (aggregate, updater) -> updater.startIfIdle(inputOf(aggregate), aggregateExecutor));
       pollDerivedTables(isRedefined);
       definitionsAt = position;
       hasPolled = true;
@@ -95,6 +93,14 @@ public final class TableUpdater {
       hasPolled = false; // ClickHouse may come back without some of its rows
       throw e;
     }
+  }
+
+  /**
+   * Saves where each aggregate is, so that the next updater need not rebuild it. Call it after the
+   * last poll, once the executors have finished.
+   */
+  public void savePositions() {
+    aggregates.forEach((aggregate, updater) -> updater.savePosition(inputOf(aggregate)));
   }
 
   /** Returns what is known about the tables, for {@link UserTables#states}. */
@@ -111,6 +117,10 @@ public final class TableUpdater {
             aggregates.values().stream().map(AggregateUpdater::error))
         .filter(error -> !error.isEmpty())
         .toList();
+  }
+
+  private TypedTableUpdater inputOf(Aggregate aggregate) {
+    return requireNonNull(typed.get(aggregate.input()));
   }
 
   private void listTables(FeedPosition position) {

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
@@ -18,6 +19,9 @@ import java.util.function.Supplier;
 final class UserTablesTask implements PeriodicTask {
 
   static final Duration INTERVAL = Duration.ofSeconds(2);
+
+  /** How long the worker waits for {@link #close}, of which the active runs get half. */
+  static final Duration STOP_TIMEOUT = Duration.ofSeconds(15);
 
   /** Each statement uses one of ClickHouse's cores. */
   private static final int MAX_CONCURRENT_FILLS = 4;
@@ -51,7 +55,18 @@ final class UserTablesTask implements PeriodicTask {
 
   @Override
   public void close() {
-    executor.shutdownNow();
-    aggregateExecutor.shutdownNow();
+    executor.shutdown();
+    aggregateExecutor.shutdown();
+    long deadline = System.nanoTime() + STOP_TIMEOUT.dividedBy(2).toNanos();
+    try {
+      executor.awaitTermination(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
+      aggregateExecutor.awaitTermination(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
+      updater.savePositions();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } finally {
+      executor.shutdownNow();
+      aggregateExecutor.shutdownNow();
+    }
   }
 }

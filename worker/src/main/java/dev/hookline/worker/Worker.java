@@ -192,7 +192,8 @@ public final class Worker implements AutoCloseable {
   }
 
   private void start(String name, Supplier<PeriodicTask> factory, Duration interval) {
-    runners.add(new TaskRunner(name, factory, interval));
+    Duration stopTimeout = name.equals("tables") ? UserTablesTask.STOP_TIMEOUT : Duration.ZERO;
+    runners.add(new TaskRunner(name, factory, interval, stopTimeout));
   }
 
   private List<TaskStatus> tasks() {

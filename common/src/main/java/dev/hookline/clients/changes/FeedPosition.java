@@ -76,6 +76,15 @@ public record FeedPosition(
     return read(client, "active");
   }
 
+  /**
+   * Reads the parts that were written before the server started, including those that merges have
+   * replaced in the last minutes. They show whether a restart has lost a part, which the active
+   * parts may hide: a merge closes the gap, or an insert takes the lost block's number.
+   */
+  public static FeedPosition readPartsAtStart(ClickHouseClient client) {
+    return read(client, "toInt64(modification_time) < toInt64(now()) - uptime() - 1");
+  }
+
   private static FeedPosition read(ClickHouseClient client, String parts) {
     return client.one(
         Sql.of(QUERY).with("parts", parts).with("swept_from", ErasureLabel.FIRST_BLOCK),

@@ -143,7 +143,7 @@ public final class AggregateMigrator {
       }
     }
     for (String table : AggregateCatalog.tablesStartingWith(client, Aggregate.PREFIX)) {
-      if (kept.stream().noneMatch(table::startsWith)) {
+      if (kept.stream().noneMatch(table::startsWith) && !table.equals(SavedPosition.TABLE)) {
         execute(
             "DROP TABLE IF EXISTS %s.%s SYNC SETTINGS max_table_size_to_drop = 0"
                 .formatted(client.database(), table));

@@ -10,6 +10,7 @@ import dev.hookline.tables.MissingValues;
 import dev.hookline.tables.TableProgress;
 import dev.hookline.tables.Watermark;
 import dev.hookline.tables.aggregate.AggregateBuild.Result;
+import dev.hookline.tables.typed.TypedTableUpdater;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -18,8 +19,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps one aggregate up to date in short runs. It adds the typed table's new rows, and rebuilds
- * the aggregate whenever older rows may have changed: at its own start, after a backfill, and after
- * a mutation or a removed part. A run with nothing to do sends no query. Thread-safe.
+ * the aggregate whenever older rows may have changed: after a replaced row, a mutation or a removed
+ * part, and at its own start unless a {@link SavedPosition} holds. A run with nothing to do sends
+ * no query. Thread-safe.
  */
 public final class AggregateUpdater {
   private static final Duration BUILD_TIME_PER_RUN = Duration.ofSeconds(3);
@@ -42,7 +44,12 @@ public final class AggregateUpdater {
   private TablePosition stored;
   private Optional<String> marker = Optional.empty();
   private long inputGeneration;
-  private boolean needsBuild = true;
+  private long inputRewrites;
+
+  /** The position at the start, until it has been compared with the saved position. */
+  private @Nullable FeedPosition first;
+
+  private boolean needsBuild;
   private @Nullable AggregateBuild build;
   private long buildStartNanos;
   private String failure = "";
@@ -57,30 +64,47 @@ public final class AggregateUpdater {
     this.aggregate = aggregate;
     this.store = new AggregateStore(writer, aggregate);
     this.view = aggregate.view(writer.database());
+    this.first = first;
     this.added = first.table(aggregate.input().storedName());
     this.stored = first.table(aggregate.storedName());
     this.progress = TableProgress.unknown(aggregate.storedName());
   }
 
-  /**
-   * Starts a run, unless the previous run or its pause has not ended.
-   *
-   * @param input the typed table's progress, whose rows the feed's latest position covers
-   */
-  public synchronized void startIfIdle(TableProgress input, Executor executor) {
+  /** Starts a run, unless the previous run or its pause has not ended. */
+  public synchronized void startIfIdle(TypedTableUpdater typedTable, Executor executor) {
     if (!run.isDone()) {
       return;
     }
+    // In this order, the position covers the rows that the progress describes.
+    TableProgress input = typedTable.progress();
     FeedPosition now = feed.latest();
-    needsBuild |=
-        input.generation() != inputGeneration
-            || !now.table(added.name()).changedPartitions(added).isEmpty();
     inputGeneration = input.generation();
+    checkInput(typedTable, now);
     if (needsBuild || !now.table(stored.name()).changedPartitions(stored).isEmpty()) {
       publish(Watermark.UNKNOWN);
     }
     if (System.nanoTime() - nextRunNanos >= 0) {
       run = CompletableFuture.runAsync(() -> update(now, input.watermark()), executor);
+    }
+  }
+
+  /**
+   * Adds the typed table's last rows, and saves the position for the next start. It saves nothing
+   * if a run is active, or a rebuild is due.
+   */
+  public synchronized void savePosition(TypedTableUpdater typedTable) {
+    FeedPosition now = feed.refresh();
+    if (!run.isDone() || !typedTable.isIdleAt(now) || !now.tables().contains(stored.name())) {
+      return;
+    }
+    checkInput(typedTable, now);
+    if (isBuilt()) {
+      update(now, Watermark.UNKNOWN);
+      FeedPosition after = feed.refresh();
+      checkStoredParts(after.table(stored.name()));
+      if (isBuilt() && error.isEmpty() && after.isSameServerRun(now)) {
+        new SavedPosition(now.server(), now.serverStart(), added, stored).save(writer);
+      }
     }
   }
 
@@ -97,20 +121,25 @@ public final class AggregateUpdater {
   private void update(FeedPosition now, Watermark watermark) {
     long start = System.nanoTime();
     try {
+      boolean isFirstRun = first != null;
+      if (first != null) {
+        resume(first);
+      }
       checkStoredParts(now.table(stored.name()));
       Optional<Sql> newRows = now.table(added.name()).newRows(added);
       newRows.ifPresent(this::add);
       added = now.table(added.name());
       boolean hasSwapped = continueBuild();
       if (hasSwapped) {
+        marker = Optional.empty();
         checkStoredParts(feed.refresh().table(stored.name()));
       }
-      if (build == null && !needsBuild && (hasSwapped || newRows.isPresent() || !error.isEmpty())) {
+      if (isBuilt() && (isFirstRun || hasSwapped || newRows.isPresent() || !error.isEmpty())) {
         needsBuild = store.marker().isEmpty(); // a merge can hide a truncation
         failure = store.overflow().map(problem -> view + ": " + problem + ".").orElse("");
         error = "";
       }
-      publish(build == null && !needsBuild ? watermark : Watermark.UNKNOWN);
+      publish(isBuilt() ? watermark : Watermark.UNKNOWN);
     } catch (RuntimeException e) {
       error = "cannot update %s: %.300s".formatted(view, e.getMessage());
       if (!ClickHouseException.isTransient(e)) {
@@ -123,6 +152,28 @@ public final class AggregateUpdater {
       needsBuild |= build != null;
       closeBuild();
     }
+  }
+
+  private boolean isBuilt() {
+    return build == null && !needsBuild;
+  }
+
+  private void checkInput(TypedTableUpdater typedTable, FeedPosition now) {
+    long rewrites = typedTable.rewrites();
+    needsBuild |=
+        rewrites != inputRewrites || !now.table(added.name()).changedPartitions(added).isEmpty();
+    inputRewrites = rewrites;
+  }
+
+  /** A staging table shows that some process found a rebuild necessary, and may not finish it. */
+  private void resume(FeedPosition position) {
+    marker = store.marker();
+    needsBuild |=
+        !store.builds().isEmpty()
+            || SavedPosition.read(writer, aggregate)
+                .filter(saved -> saved.holds(writer, position))
+                .isEmpty();
+    first = null;
   }
 
   /** Parts also vanish when any process swaps in a build, but that brings a new marker. */
@@ -175,6 +226,11 @@ public final class AggregateUpdater {
   private void publish(Watermark watermark) {
     progress =
         new TableProgress(
-            progress.id(), watermark, 0, buildStartNanos, failure, MissingValues.NONE);
+            progress.id(),
+            watermark,
+            0,
+            buildStartNanos + inputGeneration,
+            failure,
+            MissingValues.NONE);
   }
 }

@@ -94,14 +94,14 @@ final class TypedRowWriter {
           FROM ${table} WHERE ${page} AND bitShiftRight(version, 64) >= {revision:UInt64} GROUP BY row) AS stored_rows
       USING (row) WHERE expected != stored""";
 
-  private static final String LATER_DELIVERIES =
+  private static final String REPLACED_ROWS =
       """
       SELECT count() FROM (
-          SELECT sipHash128(${row_key}) AS row, received_at AS stored FROM ${table}
-          WHERE org = {org:String} AND _partition_id = {partition:String} AND received_at > {first_received:DateTime64(3, 'UTC')}
+          SELECT sipHash128(${row_key}) AS row, version AS stored, ${is_checked} AS is_checked FROM ${table}
+          WHERE org = {org:String} AND _partition_id = {partition:String}
               AND (${row_key}) IN (SELECT ${event_key} FROM ${batch})) AS stored_rows
-      JOIN (SELECT sipHash128(${event_key}) AS row, received_at FROM ${batch}) AS events USING (row)
-      WHERE stored > received_at""";
+      JOIN (SELECT sipHash128(${event_key}) AS row, ${version} AS made FROM ${batch}) AS events USING (row)
+      WHERE stored < made OR (stored = made AND NOT is_checked)""";
 
   private static final String BATCH =
       """
@@ -195,11 +195,7 @@ final class TypedRowWriter {
    * @param filter SQL that selects among these events; it may read their payloads
    */
   List<Batch> missingBatches(Page page, Sql filter) {
-    return batches(
-        Sql.of(IS_MISSING)
-            .with("page", inPage(page))
-            .with("is_checked", hasUnfit ? "isNotNull(unfit)" : "true")
-            .with("filter", filter));
+    return batches(Sql.of(IS_MISSING).with("page", inPage(page)).with("filter", filter));
   }
 
   static Sql inPage(Page page) {
@@ -225,15 +221,11 @@ final class TypedRowWriter {
   }
 
   /**
-   * Returns whether a batch has an earlier delivery of an event that has its row, as after a
-   * replay. Recent events need no query, because the job has dropped their duplicates.
+   * Returns whether a batch replaces a row, such as one of an older revision, or that of a later
+   * delivery of the same event.
    */
   boolean replacesRows(Batch batch) {
-    Instant received = batch.range().firstReceived();
-    return received.isBefore(Instant.now().minus(Duration.ofHours(1)))
-        && writer.one(
-                forBatch(LATER_DELIVERIES, batch).bind("first_received", received), Long.class)
-            > 0;
+    return writer.one(forBatch(REPLACED_ROWS, batch), Long.class) > 0;
   }
 
   void insert(Batch batch) {
@@ -349,6 +341,7 @@ final class TypedRowWriter {
     return statement
         .with("table", table.storedName())
         .with("version", VERSION)
+        .with("is_checked", hasUnfit ? "isNotNull(unfit)" : "true")
         .with("key", KEY)
         .with("row_key", table.rowKey())
         .with("event_key", table.eventKey())

@@ -10,6 +10,7 @@ import dev.hookline.tables.Watermark;
 import dev.hookline.tables.typed.TypedRowWriter.Batch;
 import dev.hookline.tables.typed.TypedRowWriter.Page;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.HashMap;
@@ -79,6 +80,7 @@ public final class TypedTableFiller {
   private long comparedNanos;
   private long recountedNanos = System.nanoTime();
   private long generation = System.nanoTime();
+  private long replacements;
 
   /** Plans the comparison of the events up to a position. */
   public TypedTableFiller(ClickHouseClient writer, TypedTable table, FeedPosition position) {
@@ -169,6 +171,11 @@ public final class TypedTableFiller {
         : generation;
   }
 
+  /** Returns how often existing rows have been replaced by other values. */
+  long replacements() {
+    return replacements;
+  }
+
   /** Returns the table's parts after the last run. */
   TablePosition parts() {
     return parts;
@@ -196,6 +203,7 @@ public final class TypedTableFiller {
       }
       losses.remove(page);
       generation++;
+      replacements++;
     }
     recountedNanos = System.nanoTime();
   }
@@ -236,12 +244,19 @@ public final class TypedTableFiller {
   private void takeTurn(Backlog backlog) {
     if (!backlog.newEvents.isEmpty()) {
       Batch batch = backlog.newEvents.remove();
-      if (rows.replacesRows(batch)) {
+      // Recent events need no query, because the job has dropped their duplicates.
+      Instant recent = Instant.now().minus(Duration.ofHours(1));
+      if (batch.range().firstReceived().isBefore(recent) && rows.replacesRows(batch)) {
         generation++;
+        replacements++;
       }
       rows.insert(batch);
     } else if (!backlog.olderEvents.isEmpty()) {
-      rows.insert(backlog.olderEvents.remove());
+      Batch batch = backlog.olderEvents.remove();
+      if (rows.replacesRows(batch)) {
+        replacements++;
+      }
+      rows.insert(batch);
       generation++;
     } else {
       Page page = backlog.uncompared.remove();

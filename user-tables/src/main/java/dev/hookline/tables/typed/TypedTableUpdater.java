@@ -10,6 +10,7 @@ import dev.hookline.tables.Watermark;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /** Fills one typed table in short runs, and starts over after a failure. Thread-safe. */
@@ -24,6 +25,7 @@ public final class TypedTableUpdater {
   private final MissingValueTracker missingValues;
   private CompletableFuture<Void> run = CompletableFuture.completedFuture(null);
   private @Nullable TypedTableFiller filler;
+  private final AtomicLong rewrites = new AtomicLong();
   private volatile TableProgress progress;
   private volatile String error = "";
 
@@ -48,6 +50,19 @@ public final class TypedTableUpdater {
     return progress;
   }
 
+  /**
+   * Returns a number that is 0 while this updater has only added rows, and grows whenever rows may
+   * have been replaced or lost. Read it after {@link #progress}.
+   */
+  public long rewrites() {
+    return rewrites.get();
+  }
+
+  /** Returns whether no run is active, and the next would continue the last at this position. */
+  public synchronized boolean isIdleAt(FeedPosition position) {
+    return run.isDone() && filler != null && filler.canContinue(position);
+  }
+
   /** Returns the last run's error, which may quote a payload, or an empty string. */
   public String error() {
     return error;
@@ -58,10 +73,17 @@ public final class TypedTableUpdater {
     try {
       if (filler == null || !filler.canContinue(position)) {
         publishUnknown(progress.failure());
+        if (filler != null) {
+          rewrites.incrementAndGet();
+        }
         filler = new TypedTableFiller(writer, table, position);
       }
+      long replacements = filler.replacements();
       if (filler.fill(position, RUN_TIME)) {
         filler.followParts(feed.refresh());
+      }
+      if (filler.replacements() != replacements) {
+        rewrites.incrementAndGet();
       }
       long lost = filler.lostRows();
       String failure = lost == 0 ? "" : LostRowFinder.describe(view, lost);
@@ -72,6 +94,7 @@ public final class TypedTableUpdater {
       error = "";
     } catch (RuntimeException e) {
       filler = null;
+      rewrites.incrementAndGet();
       error = "cannot fill %s: %.300s".formatted(view, e.getMessage());
       String failure =
           view

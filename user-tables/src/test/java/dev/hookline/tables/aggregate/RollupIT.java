@@ -298,7 +298,8 @@ class RollupIT {
     assertThat(shop.apply(OrdersTable.FILE.replace("  email", "#")))
         .contains("revenue.yaml: groupBy", "cannot be read");
     assertThat(failure()).contains("is not stored");
-    assertThat(shop.run("SHOW TABLES LIKE 'typed%'")).containsExactly("typed_orders");
+    assertThat(shop.run("SHOW TABLES LIKE 'typed%'"))
+        .containsExactly("typed__positions", "typed_orders");
     Files.delete(folder.resolve("revenue.yaml"));
     assertThat(shop.apply()).contains("dropped migrated_own.revenue").doesNotContain("error");
   }

@@ -43,7 +43,9 @@ public record OrdersTable(ClickHouseClient writer, Path folder) {
 
   /** Drops this and all other tables of the users. */
   public void drop() {
-    run("SHOW TABLES LIKE 'typed%'").forEach(table -> run("DROP TABLE " + table + " SYNC"));
+    run("SHOW TABLES LIKE 'typed%'").stream()
+        .filter(table -> !table.equals("typed__positions"))
+        .forEach(table -> run("DROP TABLE " + table + " SYNC"));
     run("DROP DATABASE IF EXISTS " + writer.database() + "_own SYNC");
   }
 

@@ -49,6 +49,12 @@ final class CheckedWorker {
     updater = new TableUpdater(writer, Runnable::run, Runnable::run);
   }
 
+  /** Stops in order. The next worker first polls after whatever happens next. */
+  void stop() {
+    updater.savePositions();
+    restart();
+  }
+
   /** From now on, a table counts as complete only if its watermark is later than the present. */
   void noteDelivery() {
     lastDelivery = tables.now();

@@ -56,6 +56,7 @@ final class Trial {
   private final CheckedWorker worker;
   private final Map<Backup, List<Model.Saved>> snapshots = new HashMap<>();
   private int day;
+  private int steps;
 
   /** Empties the database, and creates the tables. The folder must be new. */
   Trial(MigratedDatabase database, Path folder) throws IOException {
@@ -68,6 +69,9 @@ final class Trial {
 
   /** Runs a step and the checks after it. */
   void run(Step step) throws IOException {
+    if (++steps % 3 == 0) {
+      worker.stop();
+    }
     Step.Action action = step.action();
     int killAfter = step.killAfter();
     if (action instanceof Step.Send send) {

@@ -1,0 +1,65 @@
+package dev.hookline.tables.aggregate;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.hookline.clients.changes.FeedPosition;
+import dev.hookline.clients.changes.TablePosition;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.Sql;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Records that an aggregate was complete when its table and its typed table had certain parts. That
+ * stays true while neither table changes, so nobody has to remove a position that is outdated.
+ */
+record SavedPosition(String server, long serverStart, TablePosition input, TablePosition stored) {
+
+  static final String TABLE = Aggregate.PREFIX + "positions";
+
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  /** Returns the last position of an aggregate; empty if it has none that this release can read. */
+  static Optional<SavedPosition> read(ClickHouseClient writer, Aggregate aggregate) {
+    Sql query = Sql.of("SELECT position FROM " + TABLE + " FINAL WHERE name = {name:String}");
+    List<String> rows = writer.strings(query.bind("name", aggregate.storedName()));
+    try {
+      return rows.isEmpty()
+          ? Optional.empty()
+          : Optional.of(JSON.readValue(rows.get(0), SavedPosition.class));
+    } catch (JsonProcessingException e) {
+      return Optional.empty();
+    }
+  }
+
+  void save(ClickHouseClient writer) {
+    String row =
+        JSON.createObjectNode()
+            .put("name", stored.name())
+            .put("position", JSON.valueToTree(this).toString())
+            .toString();
+    writer.insert(TABLE, "JSONEachRow", row.getBytes(UTF_8));
+  }
+
+  /**
+   * Returns whether the server still has exactly these rows. A new row in the typed table is a
+   * doubt too, because it may have replaced a row, and its writer may have died before the rebuild.
+   */
+  boolean holds(ClickHouseClient writer, FeedPosition now) {
+    FeedPosition then = new FeedPosition(Instant.EPOCH, server, serverStart, 0, Map.of());
+    return now.server().equals(server)
+        && isCoveredBy(now)
+        && now.table(input.name()).newRows(input).isEmpty()
+        && now.table(stored.name()).newRows(stored).isEmpty()
+        && (now.isSameServerRun(then) || isCoveredBy(FeedPosition.readPartsAtStart(writer)));
+  }
+
+  private boolean isCoveredBy(FeedPosition position) {
+    return position.table(input.name()).changedPartitions(input).isEmpty()
+        && position.table(stored.name()).changedPartitions(stored).isEmpty();
+  }
+}
