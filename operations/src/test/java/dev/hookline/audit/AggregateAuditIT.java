@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hookline.tables.MissingValues;
 import dev.hookline.tables.TableProgress;
 import dev.hookline.tables.TableUpdater;
+import dev.hookline.tables.TableWatermark;
 import dev.hookline.tables.UserTableMigrator;
-import dev.hookline.tables.Watermark;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -37,7 +37,7 @@ class AggregateAuditIT extends AuditedLog {
     assertThat(new UserTableMigrator(writer(), line -> {}).apply(folder, "")).isTrue();
     TableUpdater updater = new TableUpdater(writer(), Runnable::run, Runnable::run);
     updater.poll();
-    report(updater, Watermark.at(Long.MAX_VALUE - 1));
+    report(updater, TableWatermark.at(Long.MAX_VALUE - 1));
     assertThat(auditFromTheStart().passed()).isTrue();
 
     run(
@@ -50,13 +50,13 @@ class AggregateAuditIT extends AuditedLog {
 
     assertThat(audit(Optional.of(afterB), TIMEOUT).tables().missing()).isEqualTo(2);
 
-    report(updater, Watermark.UNKNOWN);
+    report(updater, TableWatermark.UNKNOWN);
     AuditReport rebuilding = auditFromTheStart();
     assertThat(rebuilding.passed()).isTrue();
     assertThat(rebuilding.coverage().completeUntil()).contains(Instant.EPOCH);
   }
 
-  private void report(TableUpdater updater, Watermark watermark) {
+  private void report(TableUpdater updater, TableWatermark watermark) {
     progress.clear();
     for (TableProgress table : updater.progress()) {
       progress.add(new TableProgress(table.id(), watermark, 0, 0, "", MissingValues.NONE));

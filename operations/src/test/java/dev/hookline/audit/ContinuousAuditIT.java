@@ -15,8 +15,8 @@ import dev.hookline.status.StatusReader;
 import dev.hookline.tables.MissingValues;
 import dev.hookline.tables.TableProgress;
 import dev.hookline.tables.TableUpdater;
+import dev.hookline.tables.TableWatermark;
 import dev.hookline.tables.UserTableMigrator;
-import dev.hookline.tables.Watermark;
 import dev.hookline.testsupport.proxy.ClickHouseProxy;
 import dev.hookline.watermark.JobTracker;
 import java.net.URI;
@@ -167,7 +167,7 @@ class ContinuousAuditIT extends AuditedLog {
       progress.add(
           new TableProgress(
               updater.progress().get(0).id(),
-              Watermark.at(Long.MAX_VALUE - 1),
+              TableWatermark.at(Long.MAX_VALUE - 1),
               0,
               0,
               "",

@@ -6,6 +6,7 @@ import dev.hookline.clients.flink.FlinkClient.Subtask;
 import dev.hookline.contract.RecordLoss;
 import dev.hookline.tables.MissingValues;
 import dev.hookline.tables.TableState;
+import dev.hookline.tables.TableWatermark;
 import dev.hookline.testsupport.junit.StubServer;
 import dev.hookline.watermark.Stage;
 import dev.hookline.watermark.Stage.Kind;
@@ -272,13 +273,7 @@ class CompletenessTest {
     report(
         List.of(
             new TableState(
-                "own.paid",
-                "paid",
-                true,
-                dev.hookline.tables.Watermark.at(1),
-                1,
-                "",
-                MissingValues.NONE)),
+                "own.paid", "paid", true, TableWatermark.at(1), 1, "", MissingValues.NONE)),
         null);
 
     assertThat(Completeness.of(status).level()).isEqualTo(Completeness.Level.GOOD);
@@ -290,14 +285,7 @@ class CompletenessTest {
     MissingValues missing = new MissingValues(List.of("cents"), true);
     report(
         List.of(
-            new TableState(
-                "own.orders",
-                "orders",
-                false,
-                dev.hookline.tables.Watermark.at(1),
-                1,
-                "",
-                missing)),
+            new TableState("own.orders", "orders", false, TableWatermark.at(1), 1, "", missing)),
         null);
 
     assertThat(Completeness.of(status).level()).isEqualTo(Completeness.Level.WARNING);

@@ -16,7 +16,7 @@ public record TableState(
     String name,
     String word,
     boolean hasSchedule,
-    Watermark watermark,
+    TableWatermark watermark,
     long due,
     String failure,
     MissingValues missing) {

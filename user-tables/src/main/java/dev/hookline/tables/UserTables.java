@@ -60,8 +60,8 @@ public final class UserTables {
     long now = typed.isEmpty() ? 0 : now();
     for (TypedTable table : typed) {
       TableProgress progress = find(reported, table.checksum());
-      Watermark watermark =
-          outdated.remove(table.name()) ? Watermark.UNKNOWN : progress.watermark();
+      TableWatermark watermark =
+          outdated.remove(table.name()) ? TableWatermark.UNKNOWN : progress.watermark();
       states.add(
           new TableState(
               view(table),
@@ -79,7 +79,7 @@ public final class UserTables {
               view,
               view,
               false,
-              Watermark.UNKNOWN,
+              TableWatermark.UNKNOWN,
               now,
               NO_STORED_TABLE.formatted(view),
               MissingValues.NONE));
@@ -126,7 +126,7 @@ public final class UserTables {
               name,
               name,
               false,
-              Watermark.UNKNOWN,
+              TableWatermark.UNKNOWN,
               now,
               name
                   + " is not stored. Run 'hookline migrate', and correct its file if that reports an error.",

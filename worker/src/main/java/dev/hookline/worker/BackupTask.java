@@ -1,6 +1,5 @@
 package dev.hookline.worker;
 
-import dev.hookline.clients.changes.FeedPosition;
 import dev.hookline.maintenance.backup.Backup;
 import dev.hookline.maintenance.backup.BackupService;
 import dev.hookline.task.PeriodicTask;
@@ -9,7 +8,6 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,30 +20,24 @@ final class BackupTask implements PeriodicTask {
   private static final Logger LOG = LoggerFactory.getLogger(BackupTask.class);
   private static final Duration MAX_POLL_INTERVAL = Duration.ofMinutes(5);
 
-  /** How soon the task notices backups that someone else has made or removed, unless one is due. */
-  private static final Duration LISTING_INTERVAL = Duration.ofHours(1);
-
   private final BackupService backups;
-  private final Supplier<FeedPosition> feed;
   private final Duration interval;
-  private long nextListingNanos = System.nanoTime();
   private volatile Optional<Backup> newest = Optional.empty();
 
-  private BackupTask(BackupService backups, Supplier<FeedPosition> feed, Duration interval) {
+  private BackupTask(BackupService backups, Duration interval) {
     this.backups = backups;
-    this.feed = feed;
     this.interval = interval;
   }
 
   /** Returns the task, if the interval is set. {@link WorkerConfig} then has the password. */
-  static Optional<BackupTask> of(WorkerConfig config, Supplier<FeedPosition> feed) {
+  static Optional<BackupTask> of(WorkerConfig config) {
     return config
         .backup()
         .interval()
         .map(
             interval ->
                 new BackupTask(
-                    new BackupService(config.requireWriter(), config.backup()), feed, interval));
+                    new BackupService(config.requireWriter(), config.backup()), interval));
   }
 
   Duration pollInterval() {
@@ -54,9 +46,6 @@ final class BackupTask implements PeriodicTask {
 
   @Override
   public void runOnce() {
-    if (System.nanoTime() - nextListingNanos < 0 && !mayBeDue()) {
-      return;
-    }
     newest = backups.latest();
     backups
         .createIfDue(interval)
@@ -68,14 +57,6 @@ final class BackupTask implements PeriodicTask {
                   .removeOldChains(backup)
                   .forEach(chain -> LOG.info("removed the old chain {}", chain));
             });
-    nextListingNanos = System.nanoTime() + LISTING_INTERVAL.toNanos();
-  }
-
-  /** An empty database gets no first backup. */
-  private boolean mayBeDue() {
-    return newest.isEmpty()
-        ? !feed.get().eventPartitions().isEmpty()
-        : age().filter(age -> !age.isNegative() && age.compareTo(interval) < 0).isEmpty();
   }
 
   @Override

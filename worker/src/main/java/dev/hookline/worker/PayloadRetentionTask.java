@@ -1,7 +1,6 @@
 package dev.hookline.worker;
 
 import dev.hookline.clients.HooklineException;
-import dev.hookline.clients.changes.FeedPosition;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Literals;
 import dev.hookline.clients.clickhouse.Sql;
@@ -14,7 +13,6 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Collections;
 import java.util.List;
-import java.util.function.Supplier;
 
 /**
  * Deletes the payloads that were received before the retention. The same mutation sets {@code
@@ -51,26 +49,9 @@ final class PayloadRetentionTask implements PeriodicTask {
   private final ErasureService erasures;
   private final Duration retention;
   private final Clock clock;
-  private final Supplier<FeedPosition> feed;
-
-  /** A position and a cutoff for which a round has found nothing to delete. */
-  private FeedPosition cleanAt = FeedPosition.START;
-
-  private Instant cleanCutoff = Instant.EPOCH;
-  private boolean hasWork;
 
   PayloadRetentionTask(
       ClickHouseClient writer, ErasureService erasures, Duration retention, Clock clock) {
-    this(writer, () -> FeedPosition.read(writer), erasures, retention, clock);
-  }
-
-  PayloadRetentionTask(
-      ClickHouseClient writer,
-      Supplier<FeedPosition> feed,
-      ErasureService erasures,
-      Duration retention,
-      Clock clock) {
-    this.feed = feed;
     this.writer = writer;
     this.erasures = erasures;
     this.retention = retention;
@@ -80,28 +61,17 @@ final class PayloadRetentionTask implements PeriodicTask {
   /** Starts the deletions. ClickHouse finishes them in the background, also after a restart. */
   @Override
   public void runOnce() {
-    FeedPosition position = feed.get();
     // The earlier of two clocks, so that one wrong clock deletes nothing early.
-
-    Instant now = Collections.min(List.of(clock.instant(), position.readAt()));
+    Instant serverTime = writer.one(Sql.of("SELECT now64(3)"), Instant.class);
+    Instant now = Collections.min(List.of(clock.instant(), serverTime));
     // Whole days, because a mutation rewrites all payloads of each part that it changes.
     Instant cutoff = now.minus(retention).truncatedTo(ChronoUnit.DAYS);
-    if (cutoff.equals(cleanCutoff)
-        && !position.hasChanged(cleanAt, List.of(EVENTS, "rejected_events"))) {
-      return;
-    }
-    cleanAt = FeedPosition.START;
-    hasWork = false;
     Sql all = Sql.of("true");
     if (isDue("rejected_events", REJECT_TIME, cutoff, all)) {
       writer.execute(statement(DELETE_EXPIRED, "rejected_events", REJECT_TIME, cutoff, all));
     }
     if (isDue(EVENTS, "received_at", cutoff, all)) {
       expireEvents(cutoff);
-    }
-    if (!hasWork) {
-      cleanAt = position;
-      cleanCutoff = cutoff;
     }
   }
 
@@ -130,14 +100,8 @@ final class PayloadRetentionTask implements PeriodicTask {
   }
 
   private boolean isDue(String table, String time, Instant cutoff, Sql deletable) {
-    boolean isRunning = isRunning(table);
-    boolean isDue =
-        !isRunning
-            && !writer
-                .text(statement(FIND_EXPIRED, table, time, cutoff, deletable), "TSV")
-                .isEmpty();
-    hasWork |= isRunning || isDue;
-    return isDue;
+    return !isRunning(table)
+        && !writer.text(statement(FIND_EXPIRED, table, time, cutoff, deletable), "TSV").isEmpty();
   }
 
   private static Sql statement(

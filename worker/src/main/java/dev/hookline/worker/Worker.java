@@ -94,7 +94,7 @@ public final class Worker implements AutoCloseable {
     AuditTask audit =
         new AuditTask(config, tracker, feed, application.auditCheck(), this::tableProgress);
     List<ScheduledTask> writingTasks = writingTasks(config, application, audit);
-    Optional<BackupTask> backup = BackupTask.of(config, feed);
+    Optional<BackupTask> backup = BackupTask.of(config);
     connections = new ConnectionTaskManager(config, environment, application, job);
     // The server starts first, so that no task is running if the port is taken.
     server =
@@ -158,7 +158,7 @@ public final class Worker implements AutoCloseable {
         "retention",
         () ->
             new PayloadRetentionTask(
-                config.requireWriter(), feed, erasures(config), retention, Clock.systemUTC()),
+                config.requireWriter(), erasures(config), retention, Clock.systemUTC()),
         PayloadRetentionTask.INTERVAL);
   }
 

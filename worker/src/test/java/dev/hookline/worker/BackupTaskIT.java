@@ -2,7 +2,6 @@ package dev.hookline.worker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hookline.clients.changes.FeedPosition;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import dev.hookline.testsupport.junit.ServersExtension;
@@ -42,8 +41,7 @@ class BackupTaskIT {
         """
             .formatted(clickHouse.httpUrl(), clickHouse.writerPassword(), folder);
     Path file = Files.writeString(directory.resolve("worker.yaml"), settings);
-    BackupTask task =
-        BackupTask.of(WorkerConfig.load(file, Map.of()), () -> FeedPosition.START).orElseThrow();
+    BackupTask task = BackupTask.of(WorkerConfig.load(file, Map.of())).orElseThrow();
 
     task.runOnce();
 

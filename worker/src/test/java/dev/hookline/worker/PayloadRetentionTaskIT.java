@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.hookline.clients.changes.FeedPosition;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.maintenance.erasure.ErasureConfig;
 import dev.hookline.maintenance.erasure.ErasureService;
@@ -23,7 +22,6 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -104,19 +102,8 @@ class PayloadRetentionTaskIT {
 
     try (ClickHouseProxy proxy = new ClickHouseProxy(STACK.clickHouse().httpUrl())) {
       ClickHouseClient counted = MigratedDatabase.writerAt(proxy.address(), STACK.clickHouse());
-      PayloadRetentionTask task =
-          new PayloadRetentionTask(
-              counted, () -> FeedPosition.read(writer), erasures, Duration.ofDays(30), CLOCK);
-      task.runOnce();
+      new PayloadRetentionTask(counted, erasures, Duration.ofDays(30), CLOCK).runOnce();
       assertThat(proxy.rowsRead()).isLessThan(10_000);
-
-      AtomicInteger queries = new AtomicInteger();
-      proxy.beforeRequest(query -> queries.incrementAndGet());
-      task.runOnce();
-      assertThat(queries).as("without a change").hasValue(0);
-      run(EVENTS);
-      task.runOnce();
-      assertThat(mutations("command LIKE '%payload_expired%'")).isPositive();
     }
   }
 

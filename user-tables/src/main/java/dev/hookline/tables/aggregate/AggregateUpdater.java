@@ -8,7 +8,7 @@ import dev.hookline.clients.clickhouse.ClickHouseException;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.tables.MissingValues;
 import dev.hookline.tables.TableProgress;
-import dev.hookline.tables.Watermark;
+import dev.hookline.tables.TableWatermark;
 import dev.hookline.tables.aggregate.AggregateBuild.Result;
 import dev.hookline.tables.typed.TypedTableUpdater;
 import java.time.Duration;
@@ -81,7 +81,7 @@ public final class AggregateUpdater {
     inputGeneration = input.generation();
     checkInput(typedTable, now);
     if (needsBuild || !now.table(stored.name()).changedPartitions(stored).isEmpty()) {
-      publish(Watermark.UNKNOWN);
+      publish(TableWatermark.UNKNOWN);
     }
     if (System.nanoTime() - nextRunNanos >= 0) {
       run = CompletableFuture.runAsync(() -> update(now, input.watermark()), executor);
@@ -99,7 +99,7 @@ public final class AggregateUpdater {
     }
     checkInput(typedTable, now);
     if (isBuilt()) {
-      update(now, Watermark.UNKNOWN);
+      update(now, TableWatermark.UNKNOWN);
       FeedPosition after = feed.refresh();
       checkStoredParts(after.table(stored.name()));
       if (isBuilt() && error.isEmpty() && after.isSameServerRun(now)) {
@@ -118,7 +118,7 @@ public final class AggregateUpdater {
     return error;
   }
 
-  private void update(FeedPosition now, Watermark watermark) {
+  private void update(FeedPosition now, TableWatermark watermark) {
     long start = System.nanoTime();
     try {
       boolean isFirstRun = first != null;
@@ -139,7 +139,7 @@ public final class AggregateUpdater {
         failure = store.overflow().map(problem -> view + ": " + problem + ".").orElse("");
         error = "";
       }
-      publish(isBuilt() ? watermark : Watermark.UNKNOWN);
+      publish(isBuilt() ? watermark : TableWatermark.UNKNOWN);
     } catch (RuntimeException e) {
       error = "cannot update %s: %.300s".formatted(view, e.getMessage());
       if (!ClickHouseException.isTransient(e)) {
@@ -147,7 +147,7 @@ public final class AggregateUpdater {
             view
                 + " cannot be updated. Remove the cause that 'hookline status' shows, or correct its file and run 'hookline migrate'.";
       }
-      publish(Watermark.UNKNOWN);
+      publish(TableWatermark.UNKNOWN);
       pause(build == null ? start : buildStartNanos, RETRY_DELAY);
       needsBuild |= build != null;
       closeBuild();
@@ -223,7 +223,7 @@ public final class AggregateUpdater {
     nextRunNanos = now + Math.max(atLeast.toNanos(), PAUSE_FACTOR * (now - workStartNanos));
   }
 
-  private void publish(Watermark watermark) {
+  private void publish(TableWatermark watermark) {
     progress =
         new TableProgress(
             progress.id(),

@@ -6,7 +6,7 @@ import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.tables.MissingValues;
 import dev.hookline.tables.TableProgress;
 import dev.hookline.tables.TableState;
-import dev.hookline.tables.Watermark;
+import dev.hookline.tables.TableWatermark;
 import dev.hookline.tables.aggregate.Aggregate;
 import dev.hookline.tables.aggregate.AggregateCatalog;
 import dev.hookline.tables.typed.TypedTable;
@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  * if the last one may have read incomplete tables, if it was interrupted, or if the table was
  * emptied.
  *
- * <p>While no event arrives, the feed's position stands still for up to a minute, and so do the
+ * <p>While no event arrives, the feed's position stands still between two looks, and so do the
  * watermarks of the inputs. That time is no lag, so the tracker reports a refresh as earlier by the
  * time for which its inputs had nothing to do. The watermark itself is never raised. Not
  * thread-safe.
@@ -36,8 +36,8 @@ public final class DerivedTableTracker {
    * @param caughtUpAt the last poll at which they had reached the feed's position, in epoch
    *     milliseconds
    */
-  private record Inputs(Watermark watermark, List<Long> generations, long caughtUpAt) {
-    static final Inputs UNKNOWN = new Inputs(Watermark.UNKNOWN, List.of(), 0);
+  private record Inputs(TableWatermark watermark, List<Long> generations, long caughtUpAt) {
+    static final Inputs UNKNOWN = new Inputs(TableWatermark.UNKNOWN, List.of(), 0);
   }
 
   private final ClickHouseClient writer;
@@ -93,10 +93,10 @@ public final class DerivedTableTracker {
         table.refreshedAt() <= now
             && !table.wasInterrupted()
             && beforeLastRefresh.generations().equals(inputs.generations());
-    Watermark watermark =
+    TableWatermark watermark =
         isValid
-            ? beforeLastRefresh.watermark().min(Watermark.at(table.refreshedAt()))
-            : Watermark.UNKNOWN;
+            ? beforeLastRefresh.watermark().min(TableWatermark.at(table.refreshedAt()))
+            : TableWatermark.UNKNOWN;
     long due = due(table.refreshedAt(), watermark.oldest());
     hasRequestedRefresh =
         !TableState.isRecent(watermark.oldest(), due)
@@ -126,7 +126,7 @@ public final class DerivedTableTracker {
     return new Inputs(
         tables.stream()
             .map(TableProgress::watermark)
-            .reduce(Watermark.at(Long.MAX_VALUE), Watermark::min),
+            .reduce(TableWatermark.at(Long.MAX_VALUE), TableWatermark::min),
         tables.stream().map(TableProgress::generation).toList(),
         caughtUpAt);
   }

@@ -6,7 +6,7 @@ import dev.hookline.clients.changes.FeedPosition;
 import dev.hookline.clients.changes.TablePosition;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
-import dev.hookline.tables.Watermark;
+import dev.hookline.tables.TableWatermark;
 import dev.hookline.tables.typed.TypedRowWriter.Batch;
 import dev.hookline.tables.typed.TypedRowWriter.Page;
 import java.time.Duration;
@@ -149,7 +149,7 @@ public final class TypedTableFiller {
     return behind.isEmpty() && backlogs.isEmpty();
   }
 
-  Watermark watermark() {
+  TableWatermark watermark() {
     Map<String, Long> times = new HashMap<>();
     behind.forEach((org, queuedUntil) -> times.put(org, queuedUntil.readAt().toEpochMilli()));
     backlogs.forEach(
@@ -161,7 +161,7 @@ public final class TypedTableFiller {
           }
         });
     losses.keySet().forEach(page -> times.put(page.org(), 0L));
-    return new Watermark(position.readAt().toEpochMilli(), times);
+    return new TableWatermark(position.readAt().toEpochMilli(), times);
   }
 
   /** See {@link dev.hookline.tables.TableProgress}. */

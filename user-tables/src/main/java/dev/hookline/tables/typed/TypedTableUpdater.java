@@ -6,7 +6,7 @@ import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.ClickHouseException;
 import dev.hookline.tables.MissingValues;
 import dev.hookline.tables.TableProgress;
-import dev.hookline.tables.Watermark;
+import dev.hookline.tables.TableWatermark;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -105,6 +105,6 @@ public final class TypedTableUpdater {
 
   private void publishUnknown(String failure) {
     progress =
-        new TableProgress(progress.id(), Watermark.UNKNOWN, 0, 0, failure, progress.missing());
+        new TableProgress(progress.id(), TableWatermark.UNKNOWN, 0, 0, failure, progress.missing());
   }
 }

@@ -10,14 +10,14 @@ import java.util.Map;
  * @param time that of every organisation without a backlog
  * @param backlogs the earlier time of each other organisation
  */
-public record Watermark(long time, Map<String, Long> backlogs) {
+public record TableWatermark(long time, Map<String, Long> backlogs) {
 
   /** The table may lack any event. */
-  public static final Watermark UNKNOWN = at(0);
+  public static final TableWatermark UNKNOWN = at(0);
 
   /** Returns a watermark that is the same for all organisations. */
-  public static Watermark at(long time) {
-    return new Watermark(time, Map.of());
+  public static TableWatermark at(long time) {
+    return new TableWatermark(time, Map.of());
   }
 
   /** Returns the time of one organisation. */
@@ -31,9 +31,9 @@ public record Watermark(long time, Map<String, Long> backlogs) {
   }
 
   /** Returns the watermark of a query that reads both tables. */
-  public Watermark min(Watermark other) {
+  public TableWatermark min(TableWatermark other) {
     Map<String, Long> both = new HashMap<>(backlogs);
     other.backlogs.forEach((org, until) -> both.merge(org, until, Math::min));
-    return new Watermark(Math.min(time, other.time), both);
+    return new TableWatermark(Math.min(time, other.time), both);
   }
 }
