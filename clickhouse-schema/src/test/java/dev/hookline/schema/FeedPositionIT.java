@@ -1,6 +1,7 @@
 package dev.hookline.schema;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hookline.clients.changes.ErasureLabel;
 import dev.hookline.clients.changes.FeedPosition;
@@ -47,6 +48,13 @@ class FeedPositionIT {
     assertThat(position.tables()).contains("t", "normalized_events").doesNotContain("v_events", "");
     assertThat(position.table("t")).isEqualTo(read().table("t"));
     assertThat(position.hasChanged(read(), position.tables())).isFalse();
+  }
+
+  @Test
+  void theAnalystCannotReadTheSavedPositions() {
+    assertThatThrownBy(
+            () -> database.analyst().strings(Sql.of("SELECT position FROM typed__positions")))
+        .hasMessageContaining("ACCESS_DENIED");
   }
 
   @Test
