@@ -23,7 +23,7 @@ import java.util.Map;
  * API requests, so it is safe to lose. It is ignored if, since it was written, ClickHouse has lost
  * events or the catalog's deployments, production environments, incidents or services have changed.
  */
-final class ImportJournal {
+record ImportJournal(Path file, Catalog catalog) {
   private static final ObjectMapper JSON = new ObjectMapper();
 
   /**
@@ -33,18 +33,6 @@ final class ImportJournal {
    * @param skipped what the finished steps could not read
    */
   record Entries(Map<String, Instant> steps, List<String> skipped) {}
-
-  private final Path file;
-  private final Catalog catalog;
-
-  ImportJournal(Path file, Catalog catalog) {
-    this.file = file;
-    this.catalog = catalog;
-  }
-
-  Catalog catalog() {
-    return catalog;
-  }
 
   /**
    * Reads the journal into mutable collections. They are empty if the file is missing, corrupt or

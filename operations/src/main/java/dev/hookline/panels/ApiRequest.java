@@ -4,45 +4,18 @@ import dev.hookline.clients.clickhouse.ClickHouseClient;
 import java.util.Map;
 
 /**
- * A request to an API endpoint, with its query parameters, its permission to see personal data, and
- * the clients that the endpoint reads from.
+ * A request to an API endpoint that has passed the access check, with its query parameters, its
+ * permission to see personal data, and the clients that the endpoint reads from.
+ *
+ * @param clickhouse a read-only client
+ * @param configured lists the sources for which the gateway has a secret
+ * @param people whether the response may contain logins and payloads
  */
-public final class ApiRequest {
-  private final ClickHouseClient clickhouse;
-  private final ConfiguredSourceReader configured;
-  private final PeopleVisibility people;
-  private final Map<String, String> parameters;
-
-  /** Creates a request that has passed the access check. */
-  public ApiRequest(
-      ClickHouseClient clickhouse,
-      ConfiguredSourceReader configured,
-      PeopleVisibility people,
-      Map<String, String> parameters) {
-    this.clickhouse = clickhouse;
-    this.configured = configured;
-    this.people = people;
-    this.parameters = parameters;
-  }
-
-  /** Returns a read-only ClickHouse client. */
-  public ClickHouseClient clickhouse() {
-    return clickhouse;
-  }
-
-  /** Returns the reader that lists the sources for which the gateway has a secret. */
-  public ConfiguredSourceReader configured() {
-    return configured;
-  }
-
-  /** Returns whether the response may contain logins and payloads. */
-  public PeopleVisibility people() {
-    return people;
-  }
-
-  public Map<String, String> parameters() {
-    return parameters;
-  }
+public record ApiRequest(
+    ClickHouseClient clickhouse,
+    ConfiguredSourceReader configured,
+    PeopleVisibility people,
+    Map<String, String> parameters) {
 
   /** Returns a query parameter, or an empty string if it is absent. */
   public String optional(String name) {

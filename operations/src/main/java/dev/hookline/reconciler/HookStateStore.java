@@ -18,23 +18,7 @@ import java.util.function.Consumer;
  * deliveries. The tables are append-only, so a reconciler may be killed at any point, and several
  * may run at once.
  */
-final class HookStateStore {
-
-  private final ClickHouseClient writer;
-  private final String org;
-  private final String source;
-  private final String hook;
-
-  HookStateStore(ClickHouseClient writer, String org, String source, String hook) {
-    this.writer = writer;
-    this.org = org;
-    this.source = source;
-    this.hook = hook;
-  }
-
-  String hook() {
-    return hook;
-  }
+record HookStateStore(ClickHouseClient writer, String org, String source, String hook) {
 
   /** A delivery as listed by GitHub's or GitLab's API. */
   interface Entry {

@@ -13,47 +13,28 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
 /**
- * Reads the status of an installation, for {@code hookline status} and for the web page.
- * Thread-safe.
+ * Reads the status of an installation, for {@code hookline status} and for the web page. Creating a
+ * reader connects to no server. Thread-safe.
+ *
+ * @param gateway the URL that receives webhooks; if empty, only {@code admins} are checked
+ * @param admins the URLs of the gateways' admin ports; if a host name resolves to several
+ *     addresses, each is probed
+ * @param kafka empty for the console, which has no credentials for Kafka. The gateways and the
+ *     worker report on Kafka, so it is asked directly only if no gateway responds.
+ * @param flink the REST API of each JobManager
+ * @param clickHouse preferably a client of {@code hookline_auditor}, because the queries of {@code
+ *     hookline_analyst} may wait in a queue
+ * @param worker the worker's URL; empty if the installation has no worker
  */
-public final class StatusReader {
+public record StatusReader(
+    Optional<URI> gateway,
+    Urls admins,
+    Optional<KafkaConfig> kafka,
+    Urls flink,
+    ClickHouseClient clickHouse,
+    Optional<URI> worker) {
 
   private static final Duration FLINK_TIMEOUT = Duration.ofSeconds(5);
-
-  private final Optional<URI> gateway;
-  private final Urls admins;
-  private final Optional<KafkaConfig> kafka;
-  private final Urls flink;
-  private final ClickHouseClient clickHouse;
-  private final Optional<URI> worker;
-
-  /**
-   * Creates a reader, without connecting to any server.
-   *
-   * @param gateway the URL that receives webhooks; if empty, only {@code admins} are checked
-   * @param admins the URLs of the gateways' admin ports; if a host name resolves to several
-   *     addresses, each is probed
-   * @param kafka empty for the console, which has no credentials for Kafka. The gateways and the
-   *     worker report on Kafka, so it is asked directly only if no gateway responds.
-   * @param flink the REST API of each JobManager
-   * @param clickHouse preferably a client of {@code hookline_auditor}, because the queries of
-   *     {@code hookline_analyst} may wait in a queue
-   * @param worker the worker's URL; empty if the installation has no worker
-   */
-  public StatusReader(
-      Optional<URI> gateway,
-      Urls admins,
-      Optional<KafkaConfig> kafka,
-      Urls flink,
-      ClickHouseClient clickHouse,
-      Optional<URI> worker) {
-    this.gateway = gateway;
-    this.admins = admins;
-    this.kafka = kafka;
-    this.flink = flink;
-    this.clickHouse = clickHouse;
-    this.worker = worker;
-  }
 
   /** Probes the components, and returns their current state. */
   public Status read() {

@@ -45,19 +45,7 @@ final class GatewayTrials {
   private static final Duration RESPONSE_TIMEOUT = Duration.ofMinutes(5);
 
   /** One gateway under test, with its own organisation and sender. */
-  private static final class Setup {
-    private final String org;
-    private final EmbeddedGateway gateway;
-    private final HistoryLog log;
-    private final Sender sender;
-
-    Setup(String org, EmbeddedGateway gateway, HistoryLog log, Sender sender) {
-      this.org = org;
-      this.gateway = gateway;
-      this.log = log;
-      this.sender = sender;
-    }
-  }
+  private record Setup(String org, EmbeddedGateway gateway, HistoryLog log, Sender sender) {}
 
   private GatewayTrials() {}
 

@@ -7,17 +7,8 @@ import dev.hookline.standalone.traffic.HistoryLog;
 import java.util.function.Consumer;
 
 /** A running stack with the history of all its deliveries and checkpoints, across schedules. */
-final class MonitoredStack implements AutoCloseable {
-
-  private final ChaosStack processes;
-  private final HistoryLog history;
-  private final CheckpointMonitor checkpoints;
-
-  private MonitoredStack(ChaosStack processes, HistoryLog history, CheckpointMonitor checkpoints) {
-    this.processes = processes;
-    this.history = history;
-    this.checkpoints = checkpoints;
-  }
+record MonitoredStack(ChaosStack processes, HistoryLog history, CheckpointMonitor checkpoints)
+    implements AutoCloseable {
 
   /** Starts a stack with the extra tables that the checkers read. Its directory must be empty. */
   static MonitoredStack start(StackPlan plan, Consumer<String> progress) {
@@ -26,18 +17,6 @@ final class MonitoredStack implements AutoCloseable {
         stack,
         new HistoryLog(plan.directory().resolve("history.jsonl")),
         new CheckpointMonitor(stack.flink()));
-  }
-
-  ChaosStack processes() {
-    return processes;
-  }
-
-  HistoryLog history() {
-    return history;
-  }
-
-  CheckpointMonitor checkpoints() {
-    return checkpoints;
   }
 
   @Override

@@ -44,63 +44,22 @@ import java.util.UUID;
  * The state of a {@code connect} command while it connects one source of one organisation to an
  * installation. It holds a file lock, so that concurrent commands cannot each create a secret or a
  * GitHub App for that source.
+ *
+ * @param local whether the gateway reads the connection store directly; if not, the user must copy
+ *     the connection file to the gateway
+ * @param lock the file lock that {@link #open} has acquired
  */
-public final class ConnectSession implements AutoCloseable {
+public record ConnectSession(
+    ConnectionStore.Key key,
+    ConnectionStore store,
+    Installation installation,
+    boolean local,
+    Terminal terminal,
+    FileChannel lock)
+    implements AutoCloseable {
 
   private static final Duration RELOAD_TIMEOUT = Duration.ofSeconds(30);
   private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(5);
-
-  private final ConnectionStore.Key key;
-  private final ConnectionStore store;
-  private final Installation installation;
-  private final boolean local;
-  private final Terminal terminal;
-  private final FileChannel lock;
-
-  /**
-   * Creates a session that takes over the file lock which {@link #open} has acquired.
-   *
-   * @param local whether the gateway reads the connection store directly; if not, the user must
-   *     copy the connection file
-   */
-  private ConnectSession(
-      ConnectionStore.Key key,
-      ConnectionStore store,
-      Installation installation,
-      boolean local,
-      Terminal terminal,
-      FileChannel lock) {
-    this.key = key;
-    this.store = store;
-    this.installation = installation;
-    this.local = local;
-    this.terminal = terminal;
-    this.lock = lock;
-  }
-
-  public ConnectionStore.Key key() {
-    return key;
-  }
-
-  public ConnectionStore store() {
-    return store;
-  }
-
-  public Installation installation() {
-    return installation;
-  }
-
-  /**
-   * Returns whether the gateway reads the connection store directly. If not, the user must copy the
-   * connection file to the gateway.
-   */
-  public boolean local() {
-    return local;
-  }
-
-  public Terminal terminal() {
-    return terminal;
-  }
 
   /**
    * Opens a session and takes its file lock. It also starts the local stack if necessary, and

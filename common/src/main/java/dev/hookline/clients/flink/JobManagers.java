@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * JobManager that knows no leader answers with an error. GET requests are hedged: they go first to
  * the JobManager that responded last, and also to the others if it fails or is slow.
  */
-final class JobManagers {
+record JobManagers(Urls urls, Duration timeout) {
 
   private static final Duration HEDGE_DELAY = Duration.ofMillis(500);
   private static final int MAX_ERROR_LENGTH = 300;
@@ -49,18 +49,6 @@ final class JobManagers {
           });
 
   private record Response(URI from, JsonNode body) {}
-
-  private final Urls urls;
-  private final Duration timeout;
-
-  JobManagers(Urls urls, Duration timeout) {
-    this.urls = urls;
-    this.timeout = timeout;
-  }
-
-  Urls urls() {
-    return urls;
-  }
 
   /**
    * Returns the URL of a JobManager that responds. If none does, returns the one that responded

@@ -10,35 +10,22 @@ import java.util.function.Predicate;
  * The pushes, pull requests and commit graph of one repository. The repository's {@link Dataflow}
  * keeps them up to date as objects change. The imported clone and the default branch are read only
  * once, so a change to either needs a new history.
+ *
+ * @param defaultBranch the default branch at the time when this history was created
+ * @param git the commits and tags that were imported from clones of the repository
+ * @param log the reported pushes and their commits
+ * @param branches the pushes by branch, including those that are inferred from merges
+ * @param starts the heuristics that guess which commit a branch was cut from
  */
-public final class History {
-  private final RepositoryObjects repository;
-  private final String defaultBranch;
-  private final CloneObjects git;
-  private final PushLog log;
-  private final PullRequestIndex requests;
-  private final BranchLog branches;
-  private final BranchStarts starts;
-  private final CommitGraph graph;
-
-  private History(
-      RepositoryObjects repository,
-      String defaultBranch,
-      CloneObjects git,
-      PushLog log,
-      PullRequestIndex requests,
-      BranchLog branches,
-      BranchStarts starts,
-      CommitGraph graph) {
-    this.repository = repository;
-    this.defaultBranch = defaultBranch;
-    this.git = git;
-    this.log = log;
-    this.requests = requests;
-    this.branches = branches;
-    this.starts = starts;
-    this.graph = graph;
-  }
+public record History(
+    RepositoryObjects repository,
+    String defaultBranch,
+    CloneObjects git,
+    PushLog log,
+    PullRequestIndex requests,
+    BranchLog branches,
+    BranchStarts starts,
+    CommitGraph graph) {
 
   public static History of(RepositoryObjects objects, Predicate<Push> isByBot, Catalog catalog) {
     String defaultBranch = objects.defaultBranch();
@@ -51,43 +38,6 @@ public final class History {
     Relation<Edge> edges = new EdgeBuilder(objects, log, requests, branches, starts).derive(git);
     CommitGraph graph = new CommitGraph(objects.flow(), edges);
     return new History(objects, defaultBranch, git, log, requests, branches, starts, graph);
-  }
-
-  public RepositoryObjects repository() {
-    return repository;
-  }
-
-  /** Returns the default branch at the time when this history was created. */
-  public String defaultBranch() {
-    return defaultBranch;
-  }
-
-  /** Returns the commits and tags that were imported from clones of the repository. */
-  public CloneObjects git() {
-    return git;
-  }
-
-  /** Returns the reported pushes and their commits. */
-  public PushLog log() {
-    return log;
-  }
-
-  public PullRequestIndex requests() {
-    return requests;
-  }
-
-  /** Returns the pushes by branch, including those that are inferred from merges. */
-  public BranchLog branches() {
-    return branches;
-  }
-
-  /** Returns the heuristics that guess which commit a branch was cut from. */
-  public BranchStarts starts() {
-    return starts;
-  }
-
-  public CommitGraph graph() {
-    return graph;
   }
 
   public Dataflow flow() {

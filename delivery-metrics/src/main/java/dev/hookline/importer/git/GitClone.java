@@ -19,40 +19,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * An open local git clone, with its repository id, its name and its default branch. Nothing is ever
  * fetched.
+ *
+ * @param repository JGit's repository, which {@link #close} closes
+ * @param remote the id and name under which the repository is imported
+ * @param tip the newest commit of the default branch
  */
-public final class GitClone implements AutoCloseable {
+public record GitClone(
+    Repository repository, RepositoryIdentity remote, String branch, ObjectId tip)
+    implements AutoCloseable {
   private static final List<String> USUAL_BRANCHES = List.of("main", "master", "trunk");
-
-  private final Repository repository;
-  private final RepositoryIdentity remote;
-  private final String branch;
-  private final ObjectId tip;
-
-  private GitClone(Repository repository, RepositoryIdentity remote, String branch, ObjectId tip) {
-    this.repository = repository;
-    this.remote = remote;
-    this.branch = branch;
-    this.tip = tip;
-  }
-
-  /** Returns JGit's repository, which {@link #close} closes. */
-  public Repository repository() {
-    return repository;
-  }
-
-  /** Returns the id and name under which the repository is imported. */
-  public RepositoryIdentity remote() {
-    return remote;
-  }
-
-  public String branch() {
-    return branch;
-  }
-
-  /** Returns the newest commit of the default branch. */
-  public ObjectId tip() {
-    return tip;
-  }
 
   /**
    * Opens a working tree, a directory within one, or a bare repository.

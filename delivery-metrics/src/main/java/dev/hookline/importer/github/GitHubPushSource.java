@@ -21,17 +21,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Reads a repository's pushes and commits from GitHub's API, and emits them as push webhooks. */
-final class GitHubPushSource implements PushSource {
-  private final GitHubRepositoryStep repository;
-
-  GitHubPushSource(GitHubRepositoryStep repository) {
-    this.repository = repository;
-  }
-
-  @Override
-  public GitHubRepositoryStep repository() {
-    return repository;
-  }
+record GitHubPushSource(GitHubRepositoryStep repository) implements PushSource {
 
   /**
    * Emits the pull requests and then the pushes. The pull requests come first, because they

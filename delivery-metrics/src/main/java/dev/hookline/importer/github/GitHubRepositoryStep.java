@@ -17,53 +17,19 @@ import java.util.stream.Stream;
 /**
  * The context of one import step for a GitHub repository. It sends the repository's API requests,
  * and adds the repository's fields to each emitted event.
+ *
+ * @param repository the repository as the API describes it now
+ * @param pullRequests the pull requests of the repository that this import has read so far
  */
-final class GitHubRepositoryStep implements RepositoryStep {
+record GitHubRepositoryStep(
+    GitHubApi api,
+    JsonNode repository,
+    Instant start,
+    MissingEventSender events,
+    PullRequestSummaries pullRequests)
+    implements RepositoryStep {
   /** The HTTP status that GitHub returns for a page beyond its pagination limit. */
   private static final int TOO_MANY_PAGES = 422;
-
-  private final GitHubApi api;
-  private final JsonNode repository;
-  private final Instant start;
-  private final MissingEventSender events;
-  private final PullRequestSummaries pullRequests;
-
-  GitHubRepositoryStep(
-      GitHubApi api,
-      JsonNode repository,
-      Instant start,
-      MissingEventSender events,
-      PullRequestSummaries pullRequests) {
-    this.api = api;
-    this.repository = repository;
-    this.start = start;
-    this.events = events;
-    this.pullRequests = pullRequests;
-  }
-
-  GitHubApi api() {
-    return api;
-  }
-
-  /** Returns the repository as the API describes it now. */
-  JsonNode repository() {
-    return repository;
-  }
-
-  @Override
-  public Instant start() {
-    return start;
-  }
-
-  @Override
-  public MissingEventSender events() {
-    return events;
-  }
-
-  /** Returns the pull requests of the repository that this import has read so far. */
-  PullRequestSummaries pullRequests() {
-    return pullRequests;
-  }
 
   /**
    * Returns whether a pull request or an issue was created before the period to import. If so, its

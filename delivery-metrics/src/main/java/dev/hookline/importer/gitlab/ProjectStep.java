@@ -21,36 +21,12 @@ import java.util.stream.Stream;
 /**
  * The context of one import step for a GitLab project. It sends the project's API requests, and
  * adds the project's fields to each emitted event.
+ *
+ * @param project the project as the API describes it now
  */
-final class ProjectStep implements RepositoryStep {
+record ProjectStep(GitLabApi api, JsonNode project, Instant start, MissingEventSender events)
+    implements RepositoryStep {
   private static final String PAGE = "/data/project/page";
-
-  private final GitLabApi api;
-  private final JsonNode project;
-  private final Instant start;
-  private final MissingEventSender events;
-
-  ProjectStep(GitLabApi api, JsonNode project, Instant start, MissingEventSender events) {
-    this.api = api;
-    this.project = project;
-    this.start = start;
-    this.events = events;
-  }
-
-  /** Returns the project as the API describes it now. */
-  JsonNode project() {
-    return project;
-  }
-
-  @Override
-  public Instant start() {
-    return start;
-  }
-
-  @Override
-  public MissingEventSender events() {
-    return events;
-  }
 
   @Override
   public String name() {

@@ -19,7 +19,7 @@ import java.util.function.Supplier;
  * Runs the queries of panels and explanations, and lists the events about an object such as a pull
  * request. A failed query throws a {@link dev.hookline.clients.clickhouse.ClickHouseException}.
  */
-public final class PanelReader {
+public record PanelReader(ClickHouseClient clickhouse, PeopleVisibility people) {
 
   // This query reads unmerged rows: v_events would merge all events of the organisation first.
   private static final String EVENTS =
@@ -31,22 +31,6 @@ public final class PanelReader {
         ORDER BY version DESC LIMIT 1 BY source, event_id)
       ORDER BY at, event_id LIMIT 500
       """;
-
-  private final ClickHouseClient clickhouse;
-  private final PeopleVisibility people;
-
-  public PanelReader(ClickHouseClient clickhouse, PeopleVisibility people) {
-    this.clickhouse = clickhouse;
-    this.people = people;
-  }
-
-  ClickHouseClient clickhouse() {
-    return clickhouse;
-  }
-
-  PeopleVisibility people() {
-    return people;
-  }
 
   /** Runs a panel's query, and reads its warnings if the panel shows them. */
   public PanelResult panelWithWarnings(Panel panel, PanelFilter filter) {

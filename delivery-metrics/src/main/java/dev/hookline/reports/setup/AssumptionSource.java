@@ -12,37 +12,14 @@ import java.util.function.Function;
 /**
  * Runs the queries behind each {@link AssumptionList}, and provides the organisation's current
  * catalog.
+ *
+ * @param catalog the organisation's current catalog in parsed form, with the defaults filled in
  */
-final class AssumptionSource {
+record AssumptionSource(
+    ClickHouseClient clickhouse, PanelFilter filter, Catalog catalog, CatalogDocument applied) {
 
   /** The row limit of each query, which is enough for ten workflows in each of 500 repositories. */
   static final int MAX_ROWS = 5_000;
-
-  private final ClickHouseClient clickhouse;
-  private final PanelFilter filter;
-  private final Catalog catalog;
-  private final CatalogDocument applied;
-
-  AssumptionSource(
-      ClickHouseClient clickhouse, PanelFilter filter, Catalog catalog, CatalogDocument applied) {
-    this.clickhouse = clickhouse;
-    this.filter = filter;
-    this.catalog = catalog;
-    this.applied = applied;
-  }
-
-  PanelFilter filter() {
-    return filter;
-  }
-
-  /** Returns the organisation's current catalog in parsed form, with the defaults filled in. */
-  Catalog catalog() {
-    return catalog;
-  }
-
-  CatalogDocument applied() {
-    return applied;
-  }
 
   static AssumptionSource read(ClickHouseClient clickhouse, PanelFilter filter) {
     CatalogDocument applied =

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  * granules are merged. The outer condition then drops the rows whose newest version no longer
  * matches.
  */
-final class FactQueries {
+record FactQueries(ClickHouseClient clickhouse, String org) {
   static final int MAX_LISTED = 100;
   private static final int MAX_DRAWN = 300;
   private static final int MAX_TICKETS = 3;
@@ -52,22 +52,6 @@ final class FactQueries {
       """
       scope, id, issue_key, leftUTF8(title, 400) AS title, type, priority, status, category, created_at,
       resolved_at, lead_seconds, parent_key, leftUTF8(parent_title, 400) AS parent_title, url""";
-
-  private final ClickHouseClient clickhouse;
-  private final String org;
-
-  FactQueries(ClickHouseClient clickhouse, String org) {
-    this.clickhouse = clickhouse;
-    this.org = org;
-  }
-
-  ClickHouseClient clickhouse() {
-    return clickhouse;
-  }
-
-  String org() {
-    return org;
-  }
 
   ResultRow change(String key) {
     String columns =

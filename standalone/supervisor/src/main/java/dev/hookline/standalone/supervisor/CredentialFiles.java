@@ -18,18 +18,8 @@ import java.util.List;
  * Generates and reads the local stack's credentials for Kafka, Flink and the admin endpoints. No
  * stored data depends on them, so they can be regenerated.
  */
-final class CredentialFiles {
+record CredentialFiles(Path directory) {
   private static final Duration KEYTOOL_TIMEOUT = Duration.ofMinutes(2);
-
-  private final Path directory;
-
-  CredentialFiles(Path directory) {
-    this.directory = directory;
-  }
-
-  Path directory() {
-    return directory;
-  }
 
   /**
    * Creates any credential files that are missing or damaged. The data directory must already be
