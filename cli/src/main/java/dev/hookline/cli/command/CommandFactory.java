@@ -1,15 +1,10 @@
 package dev.hookline.cli.command;
 
 import dev.hookline.cli.CliContext;
-import java.lang.reflect.Constructor;
-import java.lang.reflect.InvocationTargetException;
 import picocli.CommandLine;
 import picocli.CommandLine.IFactory;
 
-/**
- * Instantiates commands for picocli, and gives them the {@link CliContext}. An {@link
- * InstallationCommand} receives it in a field, and other commands through their constructor.
- */
+/** Instantiates commands for picocli, and gives each {@link ContextCommand} its context. */
 public final class CommandFactory implements IFactory {
 
   private final IFactory defaultFactory = CommandLine.defaultFactory();
@@ -21,21 +16,10 @@ public final class CommandFactory implements IFactory {
 
   @Override
   public <K> K create(Class<K> type) throws Exception {
-    Constructor<K> constructor;
-    try {
-      constructor = type.getDeclaredConstructor(CliContext.class);
-    } catch (NoSuchMethodException e) {
-      K created = defaultFactory.create(type);
-      if (created instanceof InstallationCommand command) {
-        command.context = context;
-      }
-      return created;
+    K created = defaultFactory.create(type);
+    if (created instanceof ContextCommand command) {
+      command.context = context;
     }
-    constructor.setAccessible(true);
-    try {
-      return constructor.newInstance(context);
-    } catch (InvocationTargetException e) {
-      throw e.getCause() instanceof Exception cause ? cause : e;
-    }
+    return created;
   }
 }

@@ -1,6 +1,5 @@
 package dev.hookline.cli.command;
 
-import dev.hookline.cli.CliContext;
 import picocli.AutoComplete;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -12,15 +11,9 @@ import picocli.CommandLine.Spec;
     description = "Print the tab completion script for bash and zsh.",
     footer = {"", "Use it with: source <(hookline completion)"},
     mixinStandardHelpOptions = true)
-public final class CompletionCommand implements Runnable {
-
-  private final CliContext context;
+public final class CompletionCommand extends ContextCommand implements Runnable {
 
   @Spec private CommandSpec spec;
-
-  CompletionCommand(CliContext context) {
-    this.context = context;
-  }
 
   @Override
   public void run() {

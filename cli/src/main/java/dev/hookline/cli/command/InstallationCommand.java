@@ -1,6 +1,5 @@
 package dev.hookline.cli.command;
 
-import dev.hookline.cli.CliContext;
 import dev.hookline.cli.installation.Installation;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -11,10 +10,7 @@ import picocli.CommandLine.Mixin;
  * the {@code --installation} and {@code --help} options.
  */
 @Command(mixinStandardHelpOptions = true)
-public abstract class InstallationCommand implements Callable<Integer> {
-
-  /** The command's context, which {@link CommandFactory} sets before picocli parses the options. */
-  protected CliContext context;
+public abstract class InstallationCommand extends ContextCommand implements Callable<Integer> {
 
   @Mixin protected InstallationOption installationOption;
 

@@ -4,7 +4,6 @@ import static dev.hookline.clients.JsonObjects.object;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.hookline.cli.CliContext;
 import dev.hookline.cli.Terminal;
 import dev.hookline.cli.TextTable;
 import dev.hookline.clients.HooklineException;
@@ -27,11 +26,9 @@ import picocli.CommandLine.Parameters;
     name = "outbox",
     description = "List, show, retry or drop outgoing messages.",
     mixinStandardHelpOptions = true)
-public final class OutboxCommand {
+public final class OutboxCommand extends ContextCommand {
   private static final int MAX_LIMIT = 10_000;
   private static final int MAX_BODY_CHARACTERS = 65_536;
-
-  private final CliContext context;
 
   /** The options that all subcommands share, most of which select the messages. */
   static final class Options {
@@ -64,10 +61,6 @@ public final class OutboxCommand {
       }
       return new Selection(id == null ? null : UUID.fromString(id), org, to, state);
     }
-  }
-
-  OutboxCommand(CliContext context) {
-    this.context = context;
   }
 
   @Command(description = "List the newest messages.", mixinStandardHelpOptions = true)

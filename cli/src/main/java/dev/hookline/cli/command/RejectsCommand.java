@@ -4,7 +4,6 @@ import static dev.hookline.clients.JsonObjects.object;
 import static java.time.temporal.ChronoUnit.SECONDS;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.hookline.cli.CliContext;
 import dev.hookline.cli.Terminal;
 import dev.hookline.cli.TextTable;
 import dev.hookline.cli.installation.Installation;
@@ -35,21 +34,15 @@ import picocli.CommandLine.Parameters;
       "docs/operate/troubleshooting.md#rejected-events says what to do about each reason."
     },
     mixinStandardHelpOptions = true)
-public final class RejectsCommand {
+public final class RejectsCommand extends ContextCommand {
 
   private static final int MAX_BODY_CHARACTERS = 4_000;
-
-  private final CliContext context;
 
   static final class Options {
     @Mixin private InstallationOption installationOption;
 
     @Option(names = "--json", description = "Print one JSON object.")
     private boolean json;
-  }
-
-  RejectsCommand(CliContext context) {
-    this.context = context;
   }
 
   @Command(description = "List the open rejects.", mixinStandardHelpOptions = true)

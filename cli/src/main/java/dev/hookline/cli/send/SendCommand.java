@@ -5,10 +5,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import dev.hookline.cli.CliContext;
 import dev.hookline.cli.CliPlugin;
 import dev.hookline.cli.Progress;
 import dev.hookline.cli.Terminal;
+import dev.hookline.cli.command.ContextCommand;
 import dev.hookline.cli.command.InstallationOption;
 import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.HooklineException;
@@ -43,14 +43,12 @@ import picocli.CommandLine.Option;
       "Exit code 0: all webhooks were acknowledged; 1: one was refused; 2: one got no response."
     },
     mixinStandardHelpOptions = true)
-public final class SendCommand implements Callable<Integer> {
+public final class SendCommand extends ContextCommand implements Callable<Integer> {
 
   private static final ObjectMapper JSON = new ObjectMapper();
 
   /** {@code --examples} gives up if this many requests have been sent without a single response. */
   private static final int MAX_INITIAL_FAILURES = 10;
-
-  private final CliContext context;
 
   @Mixin private InstallationOption installationOption;
 
@@ -97,10 +95,6 @@ public final class SendCommand implements Callable<Integer> {
 
   @Option(names = "--json", description = "Print one JSON object.")
   private boolean json;
-
-  SendCommand(CliContext context) {
-    this.context = context;
-  }
 
   @Override
   public Integer call() throws IOException {

@@ -1,7 +1,7 @@
 package dev.hookline.metrics.cli;
 
-import dev.hookline.cli.CliContext;
 import dev.hookline.cli.Terminal;
+import dev.hookline.cli.command.ContextCommand;
 import dev.hookline.cli.command.InstallationOption;
 import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.HooklineException;
@@ -42,13 +42,7 @@ import picocli.CommandLine.Parameters;
       "See conf/catalog.yaml for an example, and delivery-metrics/docs/catalog.md for the format."
     },
     mixinStandardHelpOptions = true)
-public final class CatalogCommand {
-
-  private final CliContext context;
-
-  CatalogCommand(CliContext context) {
-    this.context = context;
-  }
+public final class CatalogCommand extends ContextCommand {
 
   @Command(
       description = "Apply a catalog, and print what it changes.",

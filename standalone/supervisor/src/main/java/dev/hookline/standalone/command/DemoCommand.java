@@ -1,6 +1,6 @@
 package dev.hookline.standalone.command;
 
-import dev.hookline.cli.CliContext;
+import dev.hookline.cli.command.ContextCommand;
 import dev.hookline.cli.command.InstallationOption;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;
@@ -31,9 +31,7 @@ import picocli.CommandLine.Option;
           + " the result is inconclusive."
     },
     mixinStandardHelpOptions = true)
-public final class DemoCommand implements Callable<Integer> {
-
-  private final CliContext context;
+public final class DemoCommand extends ContextCommand implements Callable<Integer> {
 
   @Mixin private InstallationOption installationOption;
   @Mixin private DemoPlugin plugin = DemoPlugin.load();
@@ -48,10 +46,6 @@ public final class DemoCommand implements Callable<Integer> {
 
   @Option(names = "--json", description = "Print one JSON object.")
   private boolean json;
-
-  DemoCommand(CliContext context) {
-    this.context = context;
-  }
 
   @Override
   public Integer call() throws IOException, InterruptedException {

@@ -2,9 +2,9 @@ package dev.hookline.standalone.command;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.hookline.cli.CliContext;
 import dev.hookline.cli.Progress;
 import dev.hookline.cli.Terminal;
+import dev.hookline.cli.command.ContextCommand;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.standalone.supervisor.StackDirectory;
 import dev.hookline.standalone.supervisor.StackStopper;
@@ -18,16 +18,10 @@ import picocli.CommandLine.Option;
     name = "down",
     description = "Stop the local stack and keep its data.",
     mixinStandardHelpOptions = true)
-public final class DownCommand implements Callable<Integer> {
-
-  private final CliContext context;
+public final class DownCommand extends ContextCommand implements Callable<Integer> {
 
   @Option(names = "--json", description = "Print one JSON object: stopped[].")
   private boolean json;
-
-  DownCommand(CliContext context) {
-    this.context = context;
-  }
 
   @Override
   public Integer call() {

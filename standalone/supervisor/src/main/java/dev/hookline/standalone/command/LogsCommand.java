@@ -1,6 +1,6 @@
 package dev.hookline.standalone.command;
 
-import dev.hookline.cli.CliContext;
+import dev.hookline.cli.command.ContextCommand;
 import dev.hookline.clients.ControlCharacters;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;
@@ -20,9 +20,7 @@ import picocli.CommandLine.Parameters;
     name = "logs",
     description = "Show the end of a component's log.",
     mixinStandardHelpOptions = true)
-public final class LogsCommand implements Callable<Integer> {
-
-  private final CliContext context;
+public final class LogsCommand extends ContextCommand implements Callable<Integer> {
 
   @Parameters(
       paramLabel = "COMPONENT",
@@ -42,10 +40,6 @@ public final class LogsCommand implements Callable<Integer> {
       names = {"-f", "--follow"},
       description = "Follow the log until Ctrl-C.")
   private boolean follow;
-
-  LogsCommand(CliContext context) {
-    this.context = context;
-  }
 
   @Override
   public Integer call() throws IOException, InterruptedException {

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.hookline.cli.CliContext;
 import dev.hookline.cli.Terminal;
+import dev.hookline.cli.command.ContextCommand;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.config.DurableFile;
 import dev.hookline.standalone.servers.CacheDirectory;
@@ -20,7 +21,7 @@ import picocli.CommandLine.Option;
     name = "service",
     description = "Print a systemd user unit that starts the stack at boot.",
     mixinStandardHelpOptions = true)
-public final class ServiceCommand implements Callable<Integer> {
+public final class ServiceCommand extends ContextCommand implements Callable<Integer> {
   private static final String UNIT =
       """
       [Unit]
@@ -45,16 +46,10 @@ public final class ServiceCommand implements Callable<Integer> {
       WantedBy=default.target
       """;
 
-  private final CliContext context;
-
   @Option(
       names = "--install",
       description = "Write the unit into ~/.config/systemd/user, and print how to enable it.")
   private boolean install;
-
-  ServiceCommand(CliContext context) {
-    this.context = context;
-  }
 
   @Override
   public Integer call() throws IOException {

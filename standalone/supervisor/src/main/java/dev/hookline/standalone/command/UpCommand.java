@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.cli.CliContext;
 import dev.hookline.cli.Terminal;
+import dev.hookline.cli.command.ContextCommand;
 import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;
@@ -44,8 +45,7 @@ import picocli.CommandLine.Option;
           + " set HOOKLINE_GATEWAY_PORT, HOOKLINE_KAFKA_PORT and so on."
     },
     mixinStandardHelpOptions = true)
-public final class UpCommand implements Callable<Integer> {
-  private CliContext context;
+public final class UpCommand extends ContextCommand implements Callable<Integer> {
 
   @Option(
       names = "--detach",
@@ -76,10 +76,6 @@ public final class UpCommand implements Callable<Integer> {
 
   @Option(names = "--child", hidden = true, description = "This process was started by --detach.")
   private boolean child;
-
-  UpCommand(CliContext context) {
-    this.context = context;
-  }
 
   @Override
   public Integer call() throws InterruptedException {
