@@ -15,6 +15,7 @@ import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.schema.ApplicationSchema;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -24,6 +25,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 
@@ -103,7 +105,7 @@ public final class ChaosReport {
    */
   public ChaosReport(long firstSeed, Path checkout) {
     this.seed = firstSeed;
-    this.commit = GitVersion.of(checkout);
+    this.commit = commitOf(checkout);
     COUNTERS.forEach(counter -> violations.put(counter, 0L));
     if (ApplicationSchema.INSTALLED.isPresent()) {
       violations.put(new Counter(FactsAgree.NAME, "fact_difference", "facts"), 0L);
@@ -238,5 +240,21 @@ public final class ChaosReport {
     failures.forEach(finding -> text.format("%s", finding.line("FAILED")));
     inconclusive.forEach(finding -> text.format("%s", finding.line("INCONCLUSIVE")));
     return text.toString();
+  }
+
+  /**
+   * Returns the short commit hash, followed by {@code +changes} if there are uncommitted changes.
+   * Returns {@code unknown} if git fails.
+   */
+  private static String commitOf(Path checkout) {
+    ProcessBuilder git =
+        new ProcessBuilder("git", "describe", "--always", "--exclude=*", "--dirty=+changes")
+            .directory(checkout.toFile())
+            .redirectError(ProcessBuilder.Redirect.DISCARD);
+    try (var output = git.start().inputReader(StandardCharsets.UTF_8)) {
+      return Objects.requireNonNullElse(output.readLine(), "unknown");
+    } catch (IOException e) {
+      return "unknown";
+    }
   }
 }

@@ -4,6 +4,7 @@ import dev.hookline.facts.catalog.Catalog;
 import dev.hookline.facts.change.ChangeRegistry;
 import dev.hookline.facts.graph.History;
 import dev.hookline.model.DeploymentReport;
+import dev.hookline.model.FluxReportIds;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -251,7 +252,7 @@ public final class DeploymentAssigner {
     services.forEach(service -> byName.put(ServiceDirectory.lower(service.name()), service));
     NavigableSet<String> commits = new TreeSet<>();
     reports.forEach(report -> commits.add(report.commit()));
-    for (DeploymentReport report : RepeatedRevisions.drop(reports)) {
+    for (DeploymentReport report : withoutRepeatedRevisions(reports)) {
       String name = directory.serviceOf(report);
       Service service = byName.get(ServiceDirectory.lower(name));
       if (service == null) {
@@ -279,5 +280,25 @@ public final class DeploymentAssigner {
     return !hash.isEmpty() && forms.stream().allMatch(forms.last()::startsWith)
         ? forms.last()
         : hash;
+  }
+
+  /**
+   * Drops the Flux reports that have the same revision as the previous report for the same target,
+   * because they deploy nothing new. The reports must be sorted by time.
+   */
+  private static List<DeploymentReport> withoutRepeatedRevisions(List<DeploymentReport> reports) {
+    Map<String, String> revisionByTarget = new HashMap<>();
+    List<DeploymentReport> deployments = new ArrayList<>();
+    for (DeploymentReport report : reports) {
+      if (FluxReportIds.isFromFlux(report)) {
+        String revision = report.commit().isEmpty() ? report.deployedVersion() : report.commit();
+        String previous = revisionByTarget.put(FluxReportIds.targetOf(report), revision);
+        if (revision.equals(previous)) {
+          continue;
+        }
+      }
+      deployments.add(report);
+    }
+    return deployments;
   }
 }
