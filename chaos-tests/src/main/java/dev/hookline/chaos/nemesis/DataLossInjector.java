@@ -141,7 +141,7 @@ abstract class DataLossInjector implements FaultInjector {
               REPLAY_TIMEOUT,
               Sleeper.SYSTEM,
               this::onStep)
-          .run(this::restore, milestone -> {}, events -> {});
+          .run(this::restore, /* acceptsLoss= */ false, milestone -> {}, events -> {});
     } catch (RuntimeException e) {
       throw new IllegalStateException("the recovery failed while " + step + ": " + e, e);
     }

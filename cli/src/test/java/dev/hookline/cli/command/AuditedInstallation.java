@@ -72,7 +72,7 @@ public abstract class AuditedInstallation extends AuditedLog {
               TIMEOUT,
               new FakeSleeper(),
               output::accept)
-          .run(restore, output, events -> {});
+          .run(restore, /* acceptsLoss= */ false, output, events -> {});
     }
   }
 

@@ -30,7 +30,7 @@ class TopicSetupClusterIT {
 
   @Test
   void aStoppedBrokerDoesNotReduceReplicationOfNewOrExistingTopics() throws Exception {
-    try (KafkaCluster cluster = KafkaCluster.start(LIB, new DataDirectory(directory));
+    try (KafkaCluster cluster = KafkaCluster.start(LIB, new DataDirectory(directory), "");
         Admin admin = Admin.create(Map.of("bootstrap.servers", cluster.endpoint()))) {
       awaitBrokers(admin, 3);
       NewTopic stricter =

@@ -88,16 +88,6 @@ public final class Recovery {
   }
 
   /**
-   * Runs all steps without accepting any loss, so Hookline keeps reporting the events that cannot
-   * be recovered as lost.
-   */
-  public RecoveryResult run(
-      Runnable restore, Consumer<String> milestones, Consumer<AuditReport> beforeCheck)
-      throws InterruptedException {
-    return run(restore, /* acceptsLoss= */ false, milestones, beforeCheck);
-  }
-
-  /**
    * Runs all steps.
    *
    * @param restore runs while the job is stopped; it restores a backup, or does nothing

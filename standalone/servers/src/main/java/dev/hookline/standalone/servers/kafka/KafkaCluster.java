@@ -28,13 +28,9 @@ public final class KafkaCluster extends ProcessGroup {
    * Starts the brokers and waits until all are ready.
    *
    * @param lib the directory with Kafka's jars, {@code <dist>/lib/kafka}
+   * @param overrides lines that override server.properties
    * @throws StandaloneException if a broker does not become ready
    */
-  public static KafkaCluster start(Path lib, DataDirectory directory) {
-    return start(lib, directory, "");
-  }
-
-  /** Like {@link #start(Path, DataDirectory)}, with lines that override server.properties. */
   public static KafkaCluster start(Path lib, DataDirectory directory, String overrides) {
     TreeMap<Integer, String> controllers = new TreeMap<>();
     for (int node = 1; node <= SIZE; node++) {
