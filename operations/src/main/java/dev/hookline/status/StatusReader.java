@@ -20,7 +20,7 @@ import java.util.concurrent.Executor;
  * @param admins the URLs of the gateways' admin ports; if a host name resolves to several
  *     addresses, each is probed
  * @param kafka empty for the console, which has no credentials for Kafka. The gateways and the
- *     worker report on Kafka, so it is asked directly only if no gateway responds.
+ *     worker report on Kafka, so it is asked directly only if no gateway reaches it.
  * @param flink the REST API of each JobManager
  * @param clickHouse preferably a client of {@code hookline_auditor}, because the queries of {@code
  *     hookline_analyst} may wait in a queue
@@ -50,8 +50,12 @@ public record StatusReader(
         CompletableFuture.runAsync(() -> JobProbe.read(client, flink, status), newThread);
     List<GatewayReading> gateways = GatewayReader.readAll(admins.all());
     new GatewayProbe(gateway, gateways, kafka.map(KafkaConfig::topic)).read(status);
-    if (kafka.isPresent() && !status.components().containsKey(Component.KAFKA)) {
-      status.set(Component.KAFKA, Health.ofKafka(kafka.get()));
+    if (kafka.isPresent() && !status.isUp(Component.KAFKA)) {
+      Health health = Health.ofKafka(kafka.get());
+      // If Kafka answers us, a gateway's complaint about it still holds.
+      status.set(
+          Component.KAFKA,
+          health.isUp() ? status.components().getOrDefault(Component.KAFKA, health) : health);
     }
     ClickHouseProbe.read(clickHouse, status);
     worker.map(WorkerProbe::new).ifPresent(probe -> probe.read(status));
