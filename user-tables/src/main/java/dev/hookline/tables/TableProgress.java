@@ -1,6 +1,5 @@
 package dev.hookline.tables;
 
-
 /**
  * What {@link TableUpdater} knows about one table.
  *
