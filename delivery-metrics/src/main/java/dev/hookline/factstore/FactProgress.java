@@ -23,7 +23,7 @@ public final class FactProgress {
 
   /** The advice shown to the user if the facts do not advance. */
   public static final String ADVICE =
-      "The worker computes them: check with 'hookline status' that its task 'facts' runs.";
+      "The worker computes them. If this lasts, see 'hookline logs worker'.";
 
   /**
    * The lag above which the facts are reported as behind. An idle worker stays below it, because it

@@ -31,7 +31,7 @@ public final class MetricsProgress {
     Set<String> organisations = new TreeSet<>(facts.organisations().keySet());
     facts.failures().forEach(failure -> organisations.add(failure.org()));
     List<Stage> stages = new ArrayList<>();
-    String lag = facts.isBehind() ? facts.describe() + " " + FactProgress.ADVICE : "";
+    String lag = facts.isBehind() ? "The metrics lack recent events. " + FactProgress.ADVICE : "";
     for (String org : organisations) {
       Reading own = facts.of(org);
       Optional<FactProgress.Failure> failure = own.failures().stream().findFirst();

@@ -170,7 +170,7 @@ public final class ContinuousAudit implements AutoCloseable {
         until.plus(MAX_LAG).isAfter(Instant.now())
             ? ""
             : "The job is up to date, but the newest events are not audited."
-                + " Check the worker's task 'audit' with 'hookline status', or run 'hookline audit'.";
+                + " The worker audits every few minutes. See 'hookline logs worker', or run 'hookline audit'.";
     return new Stage(Stage.Kind.AUDIT, "audit", until, lag);
   }
 

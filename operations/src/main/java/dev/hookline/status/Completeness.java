@@ -25,8 +25,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A verdict on whether the metrics include every accepted event. A probe uses it to describe a
- * single problem, and {@link #of(Status)} gives the overall verdict.
+ * A verdict on whether the data includes every accepted event. A probe uses it to describe a single
+ * problem, and {@link #of(Status)} gives the overall verdict.
  *
  * @param title the verdict in a few words
  * @param reason an explanation in sentences, including what to do
@@ -194,7 +194,7 @@ public record Completeness(Level level, String title, String reason, @Nullable S
           warning(
               UNKNOWN,
               status.components().containsKey(WORKER)
-                  ? "The worker does not respond, and only it knows whether the data is complete. Start it, or check its log."
+                  ? "The worker does not respond, and only it knows whether the data is complete. See 'hookline logs worker', and restart it if it hangs."
                   : "No worker is configured, and only the worker knows whether the data is complete. Set 'worker' in the settings."));
     }
     return behind.or(() -> concern).orElseGet(() -> byAudit(status, org));
@@ -277,8 +277,23 @@ public record Completeness(Level level, String title, String reason, @Nullable S
             status.stages(org).stream()
                 .filter(stage -> stage.kind() != Kind.AUDIT)
                 .map(Stage::lag));
-    if (lag.isPresent()) {
-      return lag;
+    // A derived table has no time if its last refresh was long ago, which is no lag.
+    Optional<String> unknown =
+        status.stages(org).stream()
+            .filter(stage -> stage.kind() != Kind.AUDIT && !stage.hasTime())
+            .map(Stage::name)
+            .filter(
+                name ->
+                    tables(status)
+                        .noneMatch(table -> table.hasSchedule() && table.name().equals(name)))
+            .findFirst()
+            .map(
+                name ->
+                    "The progress of '"
+                        + name
+                        + "' is not known yet, as after a start of the worker.");
+    if (lag.isPresent() || unknown.isPresent()) {
+      return lag.or(() -> unknown);
     }
     if (count(status, Figure.MISSING) > 0) {
       return Optional.of(

@@ -228,7 +228,7 @@ public final class Status {
 
   /**
    * Returns one line for each problem that needs an operator, starting with the {@link #outages}.
-   * If data is missing or wrong, or the worker does not respond, one of the lines says why.
+   * Unless the data is shown to be complete, one of the lines says why.
    */
   public List<String> problems() {
     List<String> problems = new ArrayList<>(outages());
@@ -239,7 +239,7 @@ public final class Status {
     Stream.of(warnings, refusalWarnings, viewWarnings).forEach(problems::addAll);
     Completeness.expiryWarning(this).ifPresent(problems::add);
     Completeness data = Completeness.of(this);
-    if ((data.level() == Completeness.Level.BAD || watermark.isEmpty())
+    if (data.level() != Completeness.Level.GOOD
         && problems.stream().noneMatch(line -> line.contains(data.reason()))) {
       problems.add(data.title() + ". " + data.reason());
     }

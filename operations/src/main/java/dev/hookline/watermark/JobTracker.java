@@ -43,7 +43,7 @@ public final class JobTracker implements PeriodicTask {
   /** It is below a minute, so that the web page shows a stall within a minute. */
   static final Duration MAX_LAG = Duration.ofSeconds(50);
 
-  /** Confirmed end offsets cost a connection to each broker. */
+  /** Markers are rarer than rounds, because each needs a connection to every broker. */
   private static final Duration MARKER_INTERVAL = Duration.ofSeconds(5);
 
   private static final int MAX_MARKERS = 256;
@@ -79,7 +79,7 @@ public final class JobTracker implements PeriodicTask {
    */
   private final NavigableMap<Long, Map<Integer, Long>> commits = new TreeMap<>();
 
-  private final TopicMonitor monitor;
+  private final TopicStateReader topicReader;
   private @Nullable WebhookLog log;
   private Instant markedAt = Instant.EPOCH;
   private long nextMarkerNanos;
@@ -104,7 +104,7 @@ public final class JobTracker implements PeriodicTask {
     this.clock = clock;
     this.nanoTime = nanoTime;
     this.nextMarkerNanos = nanoTime.getAsLong();
-    this.monitor = new TopicMonitor(kafka.topic(), clock, nanoTime);
+    this.topicReader = new TopicStateReader(kafka.topic(), clock, nanoTime);
   }
 
   /** Returns the job's stage. */
@@ -176,7 +176,7 @@ public final class JobTracker implements PeriodicTask {
       markedAt = Instant.EPOCH;
     }
     advance(storedOffsets(committed));
-    topic = Optional.of(monitor.read(log, committed, ends, stored.completeUntil()));
+    topic = Optional.of(topicReader.read(log, committed, ends, stored.completeUntil()));
     if (nanoTime.getAsLong() - nextMarkerNanos >= 0) {
       addMarker(committed);
     }
@@ -218,7 +218,7 @@ public final class JobTracker implements PeriodicTask {
 
   private void addMarker(Map<Integer, Long> committed) {
     Instant time = clock.instant().truncatedTo(ChronoUnit.MILLIS);
-    // The outbox comes before the log, because the relay may move an event at any time.
+    // Check the outbox before the end offsets, or an event that is relayed in between is missed.
     if (outboxMayHaveEvents.getAsBoolean()) {
       cause = "The outbox has events, or cannot be read.";
       return;

@@ -84,8 +84,9 @@ public final class SharedFeed implements Supplier<FeedPosition> {
   }
 
   /**
-   * Returns the time before which every accepted event had been stored at a time on ClickHouse's
-   * clock; the epoch if that is not known.
+   * Converts a task's progress on ClickHouse's clock to the time of its stage: every event that was
+   * accepted before the result was stored by {@code insertedBefore}. Returns the epoch if no such
+   * time is known.
    */
   public Instant completeUntil(Instant insertedBefore) {
     Map.Entry<Instant, Instant> entry = included.floorEntry(insertedBefore);

@@ -6,12 +6,14 @@ import java.time.Instant;
  * A step that accepted events pass through, and how far it has come.
  *
  * @param name such as {@code job}, {@code facts} or {@code hookline_own.orders}
- * @param org the organisation that this entry is about, or {@link #ALL_ORGANISATIONS}, which is
- *     also the entry of every organisation that has none of its own
+ * @param org the organisation that this entry is about, or {@link #ALL_ORGANISATIONS} for the
+ *     default entry
  * @param completeUntil every event that was accepted before this time has passed the stage; the
  *     epoch if that is not known
  * @param lag why the stage is further behind than usual, and what to do; else an empty string
- * @param failure why the stage cannot be completed, and what to do; else an empty string
+ * @param failure why a table or an application's stage cannot be completed, and what to do; else an
+ *     empty string. The status reads the failures of the job and the audit from Flink and
+ *     ClickHouse, so that it shows them also without a worker
  * @param error the failure with its error message, which may quote a payload; else an empty string
  */
 public record Stage(

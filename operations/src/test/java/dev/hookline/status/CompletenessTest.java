@@ -141,7 +141,7 @@ class CompletenessTest {
         () -> List.of(new Subtask(1, "RUNNING", "tm-2"), new Subtask(0, "RUNNING", "tm-1")));
 
     assertThat(status.isHealthy()).isEqualTo(healthy);
-    assertThat(status.problems())
+    assertThat(status.outages())
         .hasSize(healthy ? 0 : 1)
         .allMatch(line -> line.contains("no checkpoint") && line.contains("(tm-1, tm-2)"));
   }
@@ -161,6 +161,14 @@ class CompletenessTest {
     assertThat(Completeness.of(status).title()).isEqualTo(title);
     assertThat(Completeness.of(status).reason()).isEqualTo(lag + failure);
     assertThat(status.isHealthy()).isEqualTo(healthy);
+    assertThat(status.problems()).anyMatch(line -> line.contains(lag + failure));
+  }
+
+  @Test
+  void aStageWithoutATimeIsNotGreen() {
+    report(List.of(), null, new Stage(Kind.APPLICATION, "facts", Instant.EPOCH, ""));
+
+    assertThat(Completeness.of(status).reason()).contains("'facts' is not known");
   }
 
   @Test
@@ -274,7 +282,8 @@ class CompletenessTest {
         List.of(
             new TableState(
                 "own.paid", "paid", true, TableWatermark.at(1), 1, "", MissingValues.NONE)),
-        null);
+        null,
+        new Stage(Kind.TABLE, "own.paid", Instant.EPOCH, ""));
 
     assertThat(Completeness.of(status).level()).isEqualTo(Completeness.Level.GOOD);
     assertThat(Completeness.of(status).reason()).contains("the oldest is own.paid");

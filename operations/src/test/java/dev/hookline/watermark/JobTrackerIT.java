@@ -24,10 +24,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -127,6 +130,36 @@ class JobTrackerIT {
         .contains("power cut");
     commit(1);
     assertThat(stalledAMinuteLater()).as("the job is catching up").isEmpty();
+  }
+
+  @Test
+  void aWarningOfExpiryEndsWhenTheJobHasCaughtUp() throws Exception {
+    var unlimited =
+        new AlterConfigOp(
+            new ConfigEntry("message.timestamp.before.max.ms", "" + Long.MAX_VALUE),
+            AlterConfigOp.OpType.SET);
+    admin
+        .incrementalAlterConfigs(
+            Map.of(
+                new ConfigResource(ConfigResource.Type.TOPIC, kafka.topic()), List.of(unlimited)))
+        .all()
+        .get();
+    long old = Instant.now().minus(Duration.ofDays(2)).toEpochMilli();
+    await()
+        .atMost(Duration.ofMinutes(3))
+        .ignoreExceptions()
+        .until(
+            () ->
+                producer.send(new ProducerRecord<>(kafka.topic(), 2, old, "key", "body")).get()
+                    != null);
+    after(Duration.ofDays(2));
+    assertThat(job.topic().orElseThrow().unreadExpiry()).isNotNull();
+
+    store(1);
+    send();
+    after(Duration.ofSeconds(1));
+    assertThat(job.topic().orElseThrow().lagRecords()).isOne();
+    assertThat(job.topic().orElseThrow().unreadExpiry()).isNull();
   }
 
   @Test

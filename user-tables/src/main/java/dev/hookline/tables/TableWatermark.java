@@ -7,7 +7,7 @@ import java.util.Map;
  * The time until which a table is complete: it reflects every event that ClickHouse had stored by
  * then. Times are epoch milliseconds on ClickHouse's clock, and 0 means unknown.
  *
- * @param time that of every organisation without a backlog
+ * @param time for all organisations that are not in {@code backlogs}
  * @param backlogs the earlier time of each other organisation
  */
 public record TableWatermark(long time, Map<String, Long> backlogs) {

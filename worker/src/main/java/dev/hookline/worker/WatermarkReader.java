@@ -27,7 +27,7 @@ public final class WatermarkReader {
   private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(5);
 
   private static final String TABLE_LAGS =
-      "The worker has not yet brought %s up to date. If this lasts, check its 'tables' task with 'hookline status', and run 'hookline migrate'.";
+      "The worker has not yet brought %s up to date. If this lasts, see 'hookline logs worker', and run 'hookline migrate'.";
 
   private final JobTracker job;
   private final SharedFeed feed;
@@ -53,8 +53,8 @@ public final class WatermarkReader {
   }
 
   /**
-   * Returns all stages, which takes about ten small queries. If one fails, a stage without a time
-   * says so in place of those that ClickHouse knows.
+   * Returns all stages, which takes about ten small queries. If one fails, the stages {@code
+   * tables} and {@code audit} have no time.
    */
   public Watermark read() {
     List<Stage> stages = new ArrayList<>(List.of(job.stage()));

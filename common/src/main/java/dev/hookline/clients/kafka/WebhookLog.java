@@ -46,7 +46,7 @@ public final class WebhookLog implements AutoCloseable {
   private static final Duration POLL_TIMEOUT = Duration.ofMillis(500);
 
   /** Once the job is this far behind, {@link #expiryOf} reports when unread records expire. */
-  private static final Duration EXPIRY_WARNING_AGE = Duration.ofDays(1);
+  public static final Duration EXPIRY_WARNING_AGE = Duration.ofDays(1);
 
   private final String servers;
   private final String topic;

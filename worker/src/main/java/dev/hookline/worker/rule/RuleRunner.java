@@ -221,8 +221,7 @@ public final class RuleRunner implements PeriodicTask {
         if (isReadBy(query, stage)) {
           Optional<String> obstacle = obstacle(stage);
           if (obstacle.isPresent()) {
-            return waiting(
-                rule, "for the stage '%s'. %s".formatted(stage.name(), obstacle.get()).strip());
+            return waiting(rule, "for the stage '%s'. %s".formatted(stage.name(), obstacle.get()));
           }
           until = Collections.min(List.of(until, stage.completeUntil()));
         }
@@ -240,16 +239,17 @@ public final class RuleRunner implements PeriodicTask {
                   table -> table.name().equals(stage.name()) && !query.mayRead(table.word()));
     }
 
-    /**
-     * Returns why a rule must wait for a stage. The text is empty if the stage has only just
-     * started.
-     */
+    /** Returns why a rule must wait for a stage. */
     private Optional<String> obstacle(Stage stage) {
       if (!stage.failure().isEmpty()) {
         return Optional.of(stage.failure());
       }
-      boolean isTooOld = !stage.lag().isEmpty() && watermark.ageOf(stage).compareTo(MAX_LAG) > 0;
-      return stage.hasTime() && !isTooOld ? Optional.empty() : Optional.of(stage.lag());
+      if (!stage.lag().isEmpty() && watermark.ageOf(stage).compareTo(MAX_LAG) > 0) {
+        return Optional.of(stage.lag());
+      }
+      return stage.hasTime()
+          ? Optional.empty()
+          : Optional.of("Its progress is not known until its next update or refresh.");
     }
 
     private RuleStatus runOncePerTime(RuleQuery query, String org, Instant until) {

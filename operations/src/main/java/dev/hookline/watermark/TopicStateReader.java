@@ -19,8 +19,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Derives the {@link TopicState} from the offsets that {@link JobTracker} reads. Not thread-safe.
  */
-final class TopicMonitor {
-  private static final Logger LOG = LoggerFactory.getLogger(TopicMonitor.class);
+final class TopicStateReader {
+  private static final Logger LOG = LoggerFactory.getLogger(TopicStateReader.class);
   private static final Duration INSPECTION_INTERVAL = Duration.ofSeconds(30);
 
   private static final String OUT_OF_SYNC =
@@ -40,7 +40,7 @@ final class TopicMonitor {
   private @Nullable Instant unreadExpiry;
   private boolean survivesPowerCut = true;
 
-  TopicMonitor(String topic, InstantSource clock, LongSupplier nanoTime) {
+  TopicStateReader(String topic, InstantSource clock, LongSupplier nanoTime) {
     this.topic = topic;
     this.clock = clock;
     this.nanoTime = nanoTime;
@@ -71,8 +71,10 @@ final class TopicMonitor {
     }
     Instant oldest = Collections.max(List.of(oldestUnread, completeUntil));
     long seconds = Math.max(0, Duration.between(oldest, clock.instant()).toSeconds());
+    // The job may have caught up since the last inspection.
+    Instant expiry = seconds < WebhookLog.EXPIRY_WARNING_AGE.toSeconds() ? null : unreadExpiry;
     return new TopicState(
-        records, oldest.equals(Instant.EPOCH) ? null : seconds, unreadExpiry, stalled, warnings);
+        records, oldest.equals(Instant.EPOCH) ? null : seconds, expiry, stalled, warnings);
   }
 
   /** Reads what is costly to read, and changes slowly. */
