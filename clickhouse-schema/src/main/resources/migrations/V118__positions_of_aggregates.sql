@@ -3,7 +3,7 @@
 CREATE TABLE IF NOT EXISTS ${database}.typed__positions
 (
     name     String COMMENT 'the table that stores the current state or the rollup',
-    position String COMMENT 'JSON with the server, and the block numbers of that table and of its typed table'
+    position String COMMENT 'JSON with the block numbers of that table and of its typed table, and a checksum of their rows'
 )
 ENGINE = ReplacingMergeTree
 ORDER BY name

@@ -9,9 +9,12 @@ import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.standalone.servers.npm.NpmPackage;
 import dev.hookline.testsupport.browser.Browser;
 import dev.hookline.testsupport.junit.StubServer;
+import dev.hookline.watermark.Stage;
+import dev.hookline.watermark.Watermark;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -73,6 +76,11 @@ public class ConsoleBrowser implements AutoCloseable {
             .stub("/settings", SETTINGS.formatted(""))
             .stub("/tasks", "[]")
             .stub("/alerts", ALERTS);
+  }
+
+  /** Sets the stages that the worker reports. */
+  public void setStages(List<Stage> stages) {
+    stub.stub("/watermark", new Watermark(Instant.now(), stages, List.of(), null).toJson());
   }
 
   /** Sets the refusals that the gateway reports, each a JSON object. */

@@ -59,7 +59,7 @@ public record FeedPosition(
                   (partition_id, min_block_number, max_block_number,
                       if(data_version = min_block_number, 0, toInt64(data_version))) AS part,
                   '' AS label, 0 AS flag
-              FROM system.parts WHERE database = currentDatabase() AND rows > 0 AND ${parts}
+              FROM system.parts WHERE database = currentDatabase() AND rows > 0 AND active
               UNION ALL
               SELECT 'mutation', table, toInt64(cityHash64(mutation_id, is_done)), (mutation_id, 0, 0, 0), ${swept_from}, is_done
               FROM system.mutations WHERE database = currentDatabase()
@@ -73,22 +73,8 @@ public record FeedPosition(
 
   /** Reads the current position with one query, as the writer or the auditor. */
   public static FeedPosition read(ClickHouseClient client) {
-    return read(client, "active");
-  }
-
-  /**
-   * Reads the parts that were written before the server started, including those that merges have
-   * replaced in the last minutes. They show whether a restart has lost a part, which the active
-   * parts may hide: a merge closes the gap, or an insert takes the lost block's number.
-   */
-  public static FeedPosition readPartsAtStart(ClickHouseClient client) {
-    return read(client, "toInt64(modification_time) < toInt64(now()) - uptime() - 1");
-  }
-
-  private static FeedPosition read(ClickHouseClient client, String parts) {
     return client.one(
-        Sql.of(QUERY).with("parts", parts).with("swept_from", ErasureLabel.FIRST_BLOCK),
-        FeedPosition.class);
+        Sql.of(QUERY).with("swept_from", ErasureLabel.FIRST_BLOCK), FeedPosition.class);
   }
 
   /** Returns the names of the MergeTree tables, also of the empty ones. */

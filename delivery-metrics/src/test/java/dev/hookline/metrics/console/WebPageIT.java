@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.contract.EventIdentity;
 import dev.hookline.factstore.FactStore;
+import dev.hookline.metrics.MetricsApplication;
 import dev.hookline.panels.PeopleVisibility;
 import dev.hookline.reports.testing.CatalogRows;
 import dev.hookline.reports.testing.TraceHistory;
@@ -223,6 +224,7 @@ class WebPageIT {
           CREATE OR REPLACE VIEW fact_progress AS
           SELECT arrayJoin(['acme', 'calm']) AS org, now64(3) - if(org = 'acme', 300, 10) AS current_at""");
       run(scope.formatted("'failed', 'a bug about octocat', 1"));
+      console.setStages(new MetricsApplication().stages(console.analyst(), time -> time));
 
       console.open("org=acme&page=search");
       browser.awaitText("#data-warnings", "behind: they may lack events since 20");
@@ -235,6 +237,7 @@ class WebPageIT {
       browser.awaitTrue("document.querySelector('#completeness[data-level]')");
       assertThat(browser.texts("#data-warnings")).containsExactly("");
     } finally {
+      console.setStages(List.of());
       run(scope.formatted("'written', '', 2"));
       run(FACTS_STAY_CURRENT);
     }

@@ -117,13 +117,13 @@ class WaitingDeliveryRulesIT extends DeliveryRuleFixture {
           .all()
           .get();
       receive(org, webhooks);
-      awaitDetail(runner, 1, "for the worker to update the facts of ");
+      awaitDetail(runner, 1, "for the stage 'facts'");
       String scope =
           "INSERT INTO fact_scopes (org, scope, state, version) VALUES ('" + org + "', 'x', ";
       database.run(scope + "'failed', 1)");
       currentOrg = Optional.of(FactProgress.ALL);
       eventually(
-          () -> assertThat(detail(runner, 1)).matches("for .* (missing|unchecked|" + org + ")"));
+          () -> assertThat(detail(runner, 1)).matches("for .* (missing|unchecked|" + org + ").*"));
       assertThat(table.rows("text")).isEmpty();
       // The facts of the other organisations stay behind, and must not delay this one.
       updateFacts();

@@ -25,6 +25,9 @@ interface AggregateSql {
    */
   Sql rows(Chunk chunk, Sql newRows);
 
+  /** Returns stored columns of which one changes with each update of a row, separated by commas. */
+  String versionColumns();
+
   /** Returns the query of the analyst's view. */
   String view();
 

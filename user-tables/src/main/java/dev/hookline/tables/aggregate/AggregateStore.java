@@ -2,6 +2,8 @@ package dev.hookline.tables.aggregate;
 
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.Numbers;
+import dev.hookline.clients.changes.FeedPosition;
+import dev.hookline.clients.changes.TablePosition;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.ClickHouseException;
 import dev.hookline.clients.clickhouse.Sql;
@@ -62,6 +64,12 @@ public final class AggregateStore {
   private static final String OVERFLOW =
       "SELECT concat(window_start, ' of ', org) FROM %s WHERE events > 0 AND empty(groups) LIMIT 1";
 
+  private static final String CHECKSUM =
+      """
+      SELECT toInt64(ifNull(cityHash64(
+          (SELECT sum(cityHash64(tuple(${versions}))) FROM ${stored} FINAL),
+          (SELECT sum(cityHash64(event_id)) FROM ${input} WHERE ${input_rows})), 0))""";
+
   private final ClickHouseClient client;
   private final Aggregate aggregate;
   private final AggregateSql sql;
@@ -89,6 +97,22 @@ public final class AggregateStore {
     }
     throw HooklineException.error(
         "other processes keep rebuilding " + aggregate.name() + "; try again");
+  }
+
+  /**
+   * Hashes the versions of the stored rows, and the ids of the typed table's rows up to a position.
+   * A merge changes the result only if it removes a typed row.
+   */
+  long checksum(TablePosition input) {
+    Sql inputRows =
+        input.newRowsUpToHere(FeedPosition.START.table(input.name())).orElse(Sql.of("false"));
+    return client.one(
+        Sql.of(CHECKSUM)
+            .with("versions", sql.versionColumns())
+            .with("stored", table)
+            .with("input", input.name())
+            .with("input_rows", inputRows),
+        Long.class);
   }
 
   /** Removes all rows. The view shows nothing until the next rebuild. */

@@ -103,7 +103,7 @@ public final class AggregateUpdater {
       FeedPosition after = feed.refresh();
       checkStoredParts(after.table(stored.name()));
       if (isBuilt() && error.isEmpty() && after.isSameServerRun(now)) {
-        new SavedPosition(now.server(), now.serverStart(), added, stored).save(writer);
+        new SavedPosition(added, stored, store.checksum(added)).save(writer);
       }
     }
   }
@@ -171,7 +171,7 @@ public final class AggregateUpdater {
     needsBuild |=
         !store.builds().isEmpty()
             || SavedPosition.read(writer, aggregate)
-                .filter(saved -> saved.holds(writer, position))
+                .filter(saved -> saved.holds(store, position))
                 .isEmpty();
     first = null;
   }

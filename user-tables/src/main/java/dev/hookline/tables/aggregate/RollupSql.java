@@ -176,6 +176,11 @@ final class RollupSql implements AggregateSql {
 
   /** A window that starts before 1970, as the first day does in most zones, would wrap to 2106. */
   @Override
+  public String versionColumns() {
+    return "org, window_start, checksum";
+  }
+
+  @Override
   public String window() {
     return "toDateTime(if(%s > event_time, 0, toUInt32(%<s)), %s)"
         .formatted(plainWindow(), Literals.of(rollup.timeZone()));

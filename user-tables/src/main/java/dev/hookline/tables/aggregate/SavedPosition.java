@@ -8,16 +8,17 @@ import dev.hookline.clients.changes.FeedPosition;
 import dev.hookline.clients.changes.TablePosition;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
-import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
- * Records that an aggregate was complete when its table and its typed table had certain parts. That
- * stays true while neither table changes, so nobody has to remove a position that is outdated.
+ * Records that an aggregate was complete when its table and its typed table had certain parts and
+ * rows. That stays true while neither table changes, so nobody has to remove a position that is
+ * outdated.
+ *
+ * @param checksum see {@link AggregateStore#checksum}
  */
-record SavedPosition(String server, long serverStart, TablePosition input, TablePosition stored) {
+record SavedPosition(TablePosition input, TablePosition stored, long checksum) {
 
   static final String TABLE = Aggregate.PREFIX + "positions";
 
@@ -49,17 +50,14 @@ record SavedPosition(String server, long serverStart, TablePosition input, Table
    * Returns whether the server still has exactly these rows. A new row in the typed table is a
    * doubt too, because it may have replaced a row, and its writer may have died before the rebuild.
    */
-  boolean holds(ClickHouseClient writer, FeedPosition now) {
-    FeedPosition then = new FeedPosition(Instant.EPOCH, server, serverStart, 0, Map.of());
-    return now.server().equals(server)
-        && isCoveredBy(now)
-        && now.table(input.name()).newRows(input).isEmpty()
-        && now.table(stored.name()).newRows(stored).isEmpty()
-        && (now.isSameServerRun(then) || isCoveredBy(FeedPosition.readPartsAtStart(writer)));
+  boolean holds(AggregateStore store, FeedPosition now) {
+    // Only the checksum shows a lost part after a merge has closed the gap, or an insert has taken
+    // the lost block's number.
+    return isUnchanged(input, now) && isUnchanged(stored, now) && store.checksum(input) == checksum;
   }
 
-  private boolean isCoveredBy(FeedPosition position) {
-    return position.table(input.name()).changedPartitions(input).isEmpty()
-        && position.table(stored.name()).changedPartitions(stored).isEmpty();
+  private static boolean isUnchanged(TablePosition saved, FeedPosition position) {
+    TablePosition now = position.table(saved.name());
+    return now.changedPartitions(saved).isEmpty() && now.newRows(saved).isEmpty();
   }
 }

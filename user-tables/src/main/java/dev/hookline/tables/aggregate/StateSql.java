@@ -129,6 +129,11 @@ final class StateSql implements AggregateSql {
   }
 
   @Override
+  public String versionColumns() {
+    return isByColumn ? "*" : String.join(", ", rank.key()) + ", _rank";
+  }
+
+  @Override
   public String window() {
     return "toStartOfMinute(event_time)";
   }

@@ -1,7 +1,6 @@
 package dev.hookline.tables.aggregate;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
@@ -10,8 +9,6 @@ import dev.hookline.tables.typed.OrdersTable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -90,7 +87,6 @@ class AggregateRestartIT {
                 "SELECT path FROM system.parts WHERE active AND table = '%s' AND rows > 0 ORDER BY min_block_number LIMIT 1 OFFSET 1"
                     .formatted(aggregate.storedName()))
             .get(0);
-    awaitOlderParts();
     server.kill();
     Files.move(Path.of(path), Path.of(path).resolveSibling("detached").resolve("lost"));
     server.restart();
@@ -98,6 +94,35 @@ class AggregateRestartIT {
     assertThat(shop.current("id")).containsExactly("b");
 
     assertStateAfterStart("a free", "b free");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "partial: true"})
+  void aDroppedPartIsFoundThoughAMergeHidesIt(String setting) throws IOException {
+    shop.apply(FILE + setting);
+    aggregate = AggregateCatalog.list(shop.writer()).get(0);
+    String table = aggregate.storedName();
+    shop.run("SYSTEM STOP MERGES " + table);
+    TableUpdater updater = shop.newUpdater();
+    shop.catchUp(updater);
+    store("3", 300, "a", "pro");
+    shop.catchUp(updater);
+    String part =
+        shop.run(
+                "SELECT argMax(name, max_block_number) FROM system.parts WHERE active AND rows > 0 AND table = '"
+                    + table
+                    + "'")
+            .get(0);
+    store("4", 400, "b", "pro");
+    shop.catchUp(updater);
+    updater.savePositions();
+
+    shop.run("ALTER TABLE %s DROP PART '%s'".formatted(table, part));
+    shop.run("SYSTEM START MERGES " + table);
+    shop.run("OPTIMIZE TABLE " + table + " FINAL");
+
+    assertThat(shop.current("id, plan")).contains("a free");
+    assertStateAfterStart("a pro", "b pro");
   }
 
   @ParameterizedTest
@@ -140,15 +165,8 @@ class AggregateRestartIT {
   }
 
   private void restartClickHouse() {
-    awaitOlderParts();
     server.kill();
     server.restart();
-  }
-
-  /** A part counts as older than the server's start only by a margin. */
-  private static void awaitOlderParts() {
-    Instant old = Instant.now().plusSeconds(3);
-    await().atMost(Duration.ofMinutes(1)).until(() -> Instant.now().isAfter(old));
   }
 
   private void store(String event, int second, String id, String plan) {
