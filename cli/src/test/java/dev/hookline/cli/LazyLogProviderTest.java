@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.standalone.servers.launch.CommandOutput;
 import dev.hookline.standalone.servers.process.Jvm;
+import dev.hookline.testsupport.docs.Checkout;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -29,6 +30,9 @@ class LazyLogProviderTest {
             Jvm.JAVA.toString(),
             "-Xlog:class+load",
             "-Dslf4j.provider=" + LazyLogProvider.class.getName(),
+            // Other modules' settings may be on the class path too.
+            "-Dlog4j2.configurationFile="
+                + Checkout.root().resolve("cli/src/main/resources/log4j2.properties"),
             "-cp",
             System.getProperty("java.class.path"),
             getClass().getName());
