@@ -17,7 +17,6 @@ import dev.hookline.outbox.DestinationQueue;
 import dev.hookline.outbox.Message;
 import dev.hookline.outbox.MessageState;
 import dev.hookline.outbox.OutboxAdmin;
-import dev.hookline.outbox.OutboxEvents;
 import dev.hookline.outbox.TestOutbox;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.testsupport.junit.ServersExtension;
@@ -93,14 +92,14 @@ class KafkaDestinationIT {
       eventually(
           () -> {
             sender.runOnce();
-            assertThat(OutboxEvents.mayExist(table.database)).isFalse();
+            assertThat(table.rows("state")).doesNotContain("pending", "sending");
           });
 
       table.database.update("UPDATE outbox SET created_at = now() - interval '1 year'");
       table.admin.clean();
       assertThat(table.rows("state, octet_length(body)")).containsExactly("failed 1048576");
       table.admin.retry(new OutboxAdmin.Selection(null, null, Message.EVENTS, MessageState.FAILED));
-      assertThat(OutboxEvents.mayExist(table.database)).isTrue();
+      assertThat(table.rows("state")).containsExactly("pending");
     }
   }
 
