@@ -1,6 +1,7 @@
 package dev.hookline.jobs;
 
 import dev.hookline.config.Secret;
+import dev.hookline.jobs.bootstrap.ClickHouseReader;
 import dev.hookline.jobs.metrics.PersonHour;
 import dev.hookline.jobs.objects.ObjectSink;
 import dev.hookline.jobs.reject.DeadLetterSink;
@@ -91,7 +92,10 @@ public record WebhookSinks(
     all.addAll(objects.values());
     return new WebhookSinks(
         events,
-        new ObjectSink(new HashMap<>(objects), all),
+        new ObjectSink(
+            new HashMap<>(objects),
+            all,
+            new ClickHouseReader(server, JobConfig.ClickHouse.REQUEST_TIMEOUT)),
         hours,
         rejects,
         DeadLetterSink.sink(config.kafka()));

@@ -3,6 +3,8 @@ package dev.hookline.jobs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.hookline.config.Settings;
+import dev.hookline.jobs.bootstrap.ClickHouseReader;
 import dev.hookline.jobs.objects.ObjectSink;
 import dev.hookline.jobs.rows.EncodedEvent;
 import dev.hookline.jobs.rows.EncodedEvent.ObjectRow;
@@ -12,6 +14,7 @@ import dev.hookline.provider.NormalizeResult.Normalized;
 import dev.hookline.provider.NormalizedEvent;
 import dev.hookline.provider.WebhookNormalizer;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -54,9 +57,11 @@ class ObjectSinkTest {
     Map<String, Sink<byte[]>> tables = new HashMap<>();
     ObjectTypes.all()
         .forEach(type -> tables.put(type.table(), context -> writer(type.table(), failingTable)));
+    var server = Settings.of(JobConfig.ClickHouse.class, Map.of("url", "http://127.0.0.1:1"));
+    ClickHouseReader nowhere = new ClickHouseReader(server, Duration.ofSeconds(1));
     var harness =
         new OneInputStreamOperatorTestHarness<>(
-            new SinkWriterOperatorFactory<>(new ObjectSink(tables, List.of())));
+            new SinkWriterOperatorFactory<>(new ObjectSink(tables, List.of(), nowhere)));
     try {
       harness.open();
       for (EncodedEvent event : events) {

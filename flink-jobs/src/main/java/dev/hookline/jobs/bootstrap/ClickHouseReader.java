@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 import org.apache.flink.util.function.ThrowingConsumer;
 
 /** Runs the job's own queries, each on a new connection. */
-final class ClickHouseReader implements Serializable {
+public final class ClickHouseReader implements Serializable {
   private static final long serialVersionUID = 1L;
 
   private static final String IS_REPLICATED =
@@ -22,18 +22,36 @@ final class ClickHouseReader implements Serializable {
       SELECT name FROM system.tables
       WHERE database = currentDatabase() AND name = {table:String} AND startsWith(engine, 'Replicated')""";
 
+  private static final String DEFINITIONS =
+      """
+      SELECT toString(sum(cityHash64(uuid, database, name, create_table_query, arraySort(dependencies_table)))) AS version
+      FROM system.tables WHERE database NOT IN ('system', 'information_schema', 'INFORMATION_SCHEMA')""";
+
   private final String url;
   private final String user;
   private final String password;
   private final String database;
   private final Duration timeout;
 
-  ClickHouseReader(JobConfig.ClickHouse server, Duration timeout) {
+  /** Creates a reader, without contacting ClickHouse. */
+  public ClickHouseReader(JobConfig.ClickHouse server, Duration timeout) {
     this.url = server.url().toString();
     this.user = server.user();
     this.password = server.password().map(Secret::reveal).orElse("");
     this.database = server.database();
     this.timeout = timeout;
+  }
+
+  /**
+   * Returns a text that changes with any table or view that the job can see, and with the list of a
+   * table's views.
+   */
+  public String versionOfDefinitions() throws IOException {
+    try (Client client = connect()) {
+      return client.queryAll(DEFINITIONS).get(0).getString("version");
+    } catch (RuntimeException e) {
+      throw new IOException("cannot list the tables at " + url, e);
+    }
   }
 
   /** If the table is replicated, waits until this replica has the rows of the others. */

@@ -1,6 +1,7 @@
 package dev.hookline.jobs.objects;
 
 import dev.hookline.config.Periodic;
+import dev.hookline.jobs.bootstrap.ClickHouseReader;
 import dev.hookline.jobs.rows.EncodedEvent;
 import dev.hookline.sink.clickhouse.ClickHouseSink;
 import java.io.IOException;
@@ -37,8 +38,11 @@ import org.apache.flink.util.concurrent.ExecutorThreadFactory;
  *     count a block twice or miss it are listed in the {@code inexactViews} gauge, which {@code
  *     hookline status} reads. The check runs here because an unused table has no writer that could
  *     run it.
+ * @param server tells whether the definitions have changed, because checking all sinks takes some
+ *     75 queries
  */
-public record ObjectSink(Map<String, Sink<byte[]>> tables, List<ClickHouseSink<?>> watched)
+public record ObjectSink(
+    Map<String, Sink<byte[]>> tables, List<ClickHouseSink<?>> watched, ClickHouseReader server)
     implements Sink<EncodedEvent> {
   private static final int MAX_PARALLEL_FLUSHES = 4;
 
@@ -50,7 +54,8 @@ public record ObjectSink(Map<String, Sink<byte[]>> tables, List<ClickHouseSink<?
     Writer writer = new Writer(tables, context);
     if (context.getTaskInfo().getIndexOfThisSubtask() == 0) {
       context.metricGroup().gauge("inexactViews", () -> writer.inexactViews);
-      Periodic.schedule(writer.viewChecks, Duration.ofMinutes(1), () -> writer.checkViews(watched));
+      Periodic.schedule(
+          writer.viewChecks, Duration.ofMinutes(1), () -> writer.checkViews(watched, server));
     }
     return writer;
   }
@@ -67,6 +72,7 @@ public record ObjectSink(Map<String, Sink<byte[]>> tables, List<ClickHouseSink<?
     private final ScheduledExecutorService viewChecks =
         Executors.newSingleThreadScheduledExecutor(new ExecutorThreadFactory("view-check"));
     private volatile String inexactViews = "";
+    private String checkedDefinitions = "";
 
     Writer(Map<String, Sink<byte[]>> tables, WriterInitContext initContext) {
       this.tables = tables;
@@ -115,13 +121,18 @@ public record ObjectSink(Map<String, Sink<byte[]>> tables, List<ClickHouseSink<?
       unflushed.clear();
     }
 
-    private void checkViews(List<ClickHouseSink<?>> sinks) {
+    private void checkViews(List<ClickHouseSink<?>> sinks, ClickHouseReader server) {
       try {
+        String definitions = server.versionOfDefinitions();
+        if (definitions.equals(checkedDefinitions)) {
+          return;
+        }
         List<String> views = new ArrayList<>();
         for (ClickHouseSink<?> sink : sinks) {
           views.addAll(sink.inexactViews());
         }
         inexactViews = views.stream().limit(MAX_REPORTED_VIEWS).collect(Collectors.joining("\n"));
+        checkedDefinitions = definitions;
       } catch (IOException e) {
         throw new UncheckedIOException(e); // the gauge keeps its last value
       } catch (InterruptedException e) {
