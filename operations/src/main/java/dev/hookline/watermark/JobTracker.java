@@ -27,14 +27,15 @@ import org.apache.kafka.common.KafkaException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the time before which the job has stored every accepted event. Every few seconds, while the
- * outbox is empty, it notes the time and the topic's end offsets as a <em>marker</em>. That time is
- * complete once the job has stored the records up to those offsets. Record timestamps are not used,
- * because they come from the gateways' clocks.
+ * Tracks the job's watermark: every event that was accepted before this time is stored in
+ * ClickHouse. If the outbox is empty, the tracker records the time and the topic's end offsets as a
+ * <em>marker</em> every 5 seconds. The watermark advances to a marker's time once the job has
+ * stored the records up to its offsets. Record timestamps are not used, because they come from the
+ * gateways' clocks.
  *
- * <p>It asks only Kafka and Flink, never ClickHouse. The time simply stops if a partition stalls,
- * if a server does not respond, or if this task hangs. One thread calls {@link #runOnce}, and any
- * thread may call the other methods.
+ * <p>It asks only Kafka and Flink, never ClickHouse. The watermark stops advancing if a partition
+ * stalls, if a server does not respond, or if this task hangs. One thread calls {@link #runOnce},
+ * and any thread may call the other methods.
  */
 public final class JobTracker implements PeriodicTask {
   /** This is also how soon the worker notices the first event after a quiet time. */

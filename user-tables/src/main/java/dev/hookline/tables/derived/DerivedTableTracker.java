@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  * if the last one may have read incomplete tables, if it was interrupted, or if the table was
  * emptied.
  *
- * <p>While no event arrives, the feed's position stands still between two looks, and so do the
+ * <p>While no event arrives, the feed's position advances only at each idle poll, and so do the
  * watermarks of the inputs. That time is no lag, so the tracker reports a refresh as earlier by the
  * time for which its inputs had nothing to do. The watermark itself is never raised. Not
  * thread-safe.
