@@ -25,9 +25,26 @@
     <table_engines_require_grant>false</table_engines_require_grant>
   </access_control_improvements>
 
-  <!-- No web page may reach the server through a browser.
+  <!-- No web page but ClickHouse's own SQL editor may reach the server through a browser.
        The first matching rule applies. The Host rule prevents DNS rebinding by accepting only IP addresses and localhost. -->
   <http_handlers>
+    <rule>
+      <url>/play</url>
+      <handler>
+        <type>play</type>
+        <!-- A link can set the editor's server, which would then be sent the password that the user types. -->
+        <http_response_headers>
+          <Content-Security-Policy>connect-src 'self'; frame-src 'none'; frame-ancestors 'none'</Content-Security-Policy>
+        </http_response_headers>
+      </handler>
+    </rule>
+    <rule>
+      <headers>
+        <Sec-Fetch-Site>same-origin</Sec-Fetch-Site>
+        <Host>regex:([1-9]\d*(\.\d+){3}|localhost)(:\d+)?</Host>
+      </headers>
+      <handler><type>dynamic_query_handler</type></handler>
+    </rule>
     <rule>
       <headers><Origin>regex:.+</Origin></headers>
       <handler><type>static</type><status>403</status><response_content>Requests from web pages are rejected.</response_content></handler>

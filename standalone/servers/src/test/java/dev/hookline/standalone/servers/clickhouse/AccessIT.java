@@ -306,10 +306,26 @@ class AccessIT {
   }
 
   @Test
+  void servesTheSqlEditorAndItsOwnQueries() throws IOException {
+    String host = " HTTP/1.1\r\nHost: localhost";
+    assertThat(analyst.exchange("GET /play" + host + "\r\nSec-Fetch-Site: cross-site", ""))
+        .startsWith("HTTP/1.1 200")
+        .contains("Content-Security-Policy: connect-src 'self'");
+    String query =
+        "GET /?query=SELECT+1" + host + "\r\nOrigin: http://localhost\r\nSec-Fetch-Site: ";
+    assertThat(analyst.exchange(query + "same-origin", "")).startsWith("HTTP/1.1 200");
+    assertThat(analyst.exchange(query + "same-site", "")).startsWith("HTTP/1.1 403");
+    assertThat(analyst.exchange(query + "cross-site", "")).startsWith("HTTP/1.1 403");
+  }
+
+  @Test
   void rejectsForeignHostNames() throws IOException {
     String request = "GET /?query=SELECT+1 HTTP/1.1\r\nHost: ";
     assertThat(writer.exchange(request + "localhost", "")).startsWith("HTTP/1.1 200");
     assertThat(writer.exchange(request + "localhost.example.org", "")).startsWith("HTTP/1.1 404");
+    // After DNS rebinding, a foreign page has the same origin as the server.
+    assertThat(writer.exchange(request + "example.org\r\nSec-Fetch-Site: same-origin", ""))
+        .startsWith("HTTP/1.1 404");
   }
 
   @Test
