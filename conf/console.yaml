@@ -18,6 +18,8 @@ clickhouse:
   url: "${HOOKLINE_CLICKHOUSE:-http://127.0.0.1:8123}"
   analystPassword: "${HOOKLINE_ANALYST_PASSWORD}"
   auditorPassword: "${HOOKLINE_AUDITOR_PASSWORD:-}"
+# ClickHouse's HTTP interface as browsers reach it; the page then links to its SQL editor
+sqlEditor: "${HOOKLINE_SQL_EDITOR:-}"
 # where the Pipeline page gets its figures
 admin: "${HOOKLINE_ADMIN:-http://127.0.0.1:8081}"
 flink: "${HOOKLINE_FLINK:-http://127.0.0.1:8082}"

@@ -1,4 +1,5 @@
 // Shows the page that the URL selects, and keeps it up to date.
+import { sqlLink } from "./sql-editor.js";
 import { currentPage, filters, navigate, link, parameter } from "./url.js";
 import { alertCards, watchAlerts } from "./alerts.js";
 import { get, poller } from "./api.js";
@@ -16,6 +17,8 @@ import { tableSummaryCards, watchTableSummaries } from "./table-summaries.js";
 
 const REFRESH_MS = 15_000;
 const RETRY_MS = 2_000;
+const LIST_VIEWS = `-- These are the views to query. DESCRIBE v_events explains the columns of one.
+SHOW TABLES LIKE 'v\\_%'`;
 const PIPELINE_CARDS = [
   pipelineCard,
   sourceCards,
@@ -221,18 +224,21 @@ function isLoaded(panel) {
 }
 
 function showCard(response) {
-  const { panel, table, error } = response;
+  // The query's time range ends now, so it differs in each response, even if the numbers do not.
+  const { panel, table, error, sql } = response;
+  const json = JSON.stringify({ ...response, sql: null });
   const old = document.getElementById(`panel-${panel.name}`);
-  if (isLoaded(panel) && (error || rendered.get(old) === JSON.stringify(response))) return;
+  if (isLoaded(panel) && (error || rendered.get(old) === json)) return;
   const note = ignoredFiltersNote(panel);
   const card = (plugin.panelCard ?? panelCard)(panel, {
     table,
+    sql,
     link,
     note,
     error,
     retry: showPage,
   });
-  rendered.set(card, JSON.stringify(response));
+  rendered.set(card, json);
   if (old) replace(old, card);
   else content.insertBefore(card, plugin.cardAfter(panel));
 }
@@ -263,6 +269,7 @@ function route() {
   watchLatestEvents();
 }
 
+document.querySelector("header [role=search]").after(sqlLink(LIST_VIEWS, "SQL") ?? "");
 addEventListener("popstate", route);
 addEventListener("click", (event) => {
   const target = event.target.closest("a[href^='?']");

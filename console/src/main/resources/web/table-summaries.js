@@ -4,6 +4,7 @@ import { get, poller } from "./api.js";
 import { element, folded, replaceIfChanged } from "./dom.js";
 import { panelViews } from "./panel.js";
 import { snippet } from "./snippet.js";
+import { sqlLink } from "./sql-editor.js";
 import { tableView } from "./table.js";
 import { currentPage, parameter } from "./url.js";
 
@@ -49,6 +50,7 @@ function summaryCard({ name, about, warning, query, columns, chart }) {
         ),
       ),
   );
+  created.querySelector(".actions").prepend(sqlLink(query) ?? "");
   if (chart) {
     const panel = { title: name, chart: "bar", unit: "" };
     const views = panelViews(panel, chart, { actions: created.querySelector(".actions") });

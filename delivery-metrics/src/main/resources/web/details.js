@@ -1,4 +1,5 @@
 // The details dialog: a metric's explanation, the rows of a panel, and the events of one object.
+import { sqlLink } from "./sql-editor.js";
 import { filters, navigate, link, parameter, parameters, query } from "./url.js";
 import { get, poller } from "./api.js";
 import { csvButton } from "./csv.js";
@@ -62,7 +63,7 @@ function cellOf({ columns }, row, name) {
 }
 
 async function explanation() {
-  const { title, about, filter, total, notCounted, candidates, table } = await get("explain", {
+  const { title, about, filter, total, notCounted, candidates, table, sql } = await get("explain", {
     name: parameter("explain"),
     ...dialogFilters(),
     ...parameters("at", "series"),
@@ -90,14 +91,14 @@ async function explanation() {
       table.rows.length < candidates &&
         ` Listed: ${table.rows.length} of ${candidates}, the highest values first.`,
     ),
-    candidates > 0 && element("div", { class: "actions" }, csvButton(table, title)),
+    candidates > 0 && element("div", { class: "actions" }, csvButton(table, title), sqlLink(sql)),
     candidates > 0 && tableView(table, "Candidates", eventsLink),
   ];
 }
 
 async function list() {
   const name = parameter("list");
-  const [pages, { filter, table }] = await Promise.all([
+  const [pages, { filter, table, sql }] = await Promise.all([
     get("pages"),
     get("panel", { name, ...dialogFilters() }),
   ]);
@@ -109,7 +110,8 @@ async function list() {
     element("p", {}, filter),
     ...noteViews(table),
     element("p", {}, about),
-    table.rows.length > 0 && element("div", { class: "actions" }, csvButton(table, title)),
+    table.rows.length > 0 &&
+      element("div", { class: "actions" }, csvButton(table, title), sqlLink(sql)),
     table.rows.length > 0 ? tableView(table, title) : element("p", { class: "empty" }, "None"),
   ];
 }

@@ -2,6 +2,7 @@
 import { chartView } from "./chart.js";
 import { csvButton } from "./csv.js";
 import { element, folded } from "./dom.js";
+import { sqlLink } from "./sql-editor.js";
 import { noteViews, shownColumns, tableView } from "./table.js";
 import { navigate } from "./url.js";
 
@@ -10,10 +11,15 @@ import { navigate } from "./url.js";
  * plugin may pass explainLink(details), which returns the URL of the rows behind a number,
  * `notices` to replace the table's notes, and `draw` to replace panelViews.
  */
-export function panelCard(panel, { table, note, error, retry, explainLink, notices, draw }) {
+export function panelCard(panel, { table, sql, note, error, retry, explainLink, notices, draw }) {
   const shown = table && { ...table, rows: rowsWithData(table) };
-  const [caption, explainButton] = captionViews(panel, explainLink);
-  const actions = element("div", { class: "actions" }, explainButton);
+  // A chart's actions are full, so its link to the SQL is behind "Explain".
+  const isTable = panel.chart === "table";
+  const [caption, explainButton] = captionViews(panel, [
+    explainLink && element("a", { href: explainLink() }, "List what is counted"),
+    !isTable && sqlLink(sql),
+  ]);
+  const actions = element("div", { class: "actions" }, isTable && sqlLink(sql), explainButton);
   const card = element(
     "section",
     { id: `panel-${panel.name}`, class: `card ${panel.chart}` },
@@ -56,15 +62,15 @@ function errorView({ message }, retry) {
   return element("div", { class: "empty not-loaded" }, element("p", {}, message), button);
 }
 
-/** Returns the caption, which is the first sentence of `about`, and a button that shows the rest. */
-export function captionViews({ title, about }, explainLink) {
+/** Returns the caption, which is the first sentence of `about`, and a button that shows the rest and the links. */
+export function captionViews({ title, about }, links = []) {
   const [first, ...others] = about.split(/(?<=\.) /);
-  if (others.length === 0 && !explainLink) return [element("p", {}, first)];
+  if (others.length === 0 && !links.some(Boolean)) return [element("p", {}, first)];
   const rest = element(
     "span",
     { class: "explanation", hidden: "" },
-    ` ${others.join(" ")} `,
-    explainLink && element("a", { href: explainLink() }, "List what is counted"),
+    ` ${others.join(" ")}`,
+    links.filter(Boolean).flatMap((link, i) => [i > 0 ? " · " : " ", link]),
   );
   const button = element(
     "button",

@@ -25,6 +25,7 @@ import java.util.regex.Pattern;
  * @param signOn the settings for authentication by a reverse proxy
  * @param people whether everyone sees logins and payloads
  * @param clickhouse the ClickHouse server, which the console only reads
+ * @param sqlEditor ClickHouse's HTTP interface as browsers reach it, for the links to its editor
  * @param admin the admin URL of each gateway, which serves {@code /readyz} and {@code /metrics}
  * @param flink the REST API of each JobManager
  * @param worker the worker's address, for its health and the Pipeline page
@@ -39,6 +40,7 @@ public record ConsoleConfig(
     Optional<SignOnConfig> signOn,
     @Setting("hidden") PeopleVisibility people,
     ClickHouseConfig clickhouse,
+    @Setting(example = "http://127.0.0.1:8123") Optional<URI> sqlEditor,
     @Setting(example = "http://127.0.0.1:8081") Urls admin,
     @Setting(example = "http://127.0.0.1:8082") Urls flink,
     @Setting(example = "http://127.0.0.1:8084") Optional<URI> worker) {

@@ -11,6 +11,7 @@ import dev.hookline.panels.ApiRequest;
 import dev.hookline.panels.ConfiguredSourceReader;
 import dev.hookline.panels.ParameterException;
 import dev.hookline.panels.PeopleVisibility;
+import dev.hookline.panels.SqlEditor;
 import dev.hookline.server.HttpServers;
 import io.javalin.Javalin;
 import io.javalin.config.JavalinConfig;
@@ -21,6 +22,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 import org.eclipse.jetty.server.NetworkConnectionLimit;
 
@@ -50,6 +52,8 @@ public final class ConsoleServer implements AutoCloseable {
     ApplicationPages application = Application.load().pages();
     clickhouse = config.clickhouse().auditor();
     configured = new ConfiguredSourceReader(config.admin().all().get(0));
+    Optional<String> sqlEditor =
+        config.sqlEditor().map(url -> SqlEditor.address(url, clickhouse.database()));
 
     server =
         HttpServers.create(
@@ -60,7 +64,7 @@ public final class ConsoleServer implements AutoCloseable {
                   jetty -> jetty.addBean(new NetworkConnectionLimit(MAX_CONNECTIONS, jetty)));
               addRoutes(javalin, config);
               addEndpoints(javalin, application);
-              addWebFiles(javalin, new WebFiles(application));
+              addWebFiles(javalin, new WebFiles(application, sqlEditor));
             });
   }
 

@@ -1,6 +1,6 @@
 package dev.hookline.console;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.panels.ApiRequest;
 import dev.hookline.panels.ConfiguredSourceReader;
 import dev.hookline.panels.EventLog;
@@ -12,6 +12,7 @@ import dev.hookline.panels.PeopleVisibility;
 import dev.hookline.panels.ResultTable;
 import dev.hookline.panels.SourceSummary;
 import dev.hookline.panels.SourceSummaryReader;
+import dev.hookline.panels.SqlEditor;
 import dev.hookline.panels.TableSummary;
 import dev.hookline.panels.TableSummaryReader;
 import dev.hookline.panels.TimeRange;
@@ -44,9 +45,10 @@ public final class PipelineApi {
   public record OrganisationChoices(String org, boolean hasEvents, Set<String> orgs) {}
 
   /**
-   * The response of {@code /api/panel}: a description of the applied filter, and the panel's rows.
+   * The response of {@code /api/panel}: a description of the applied filter, the panel's rows, and
+   * its query for the SQL editor.
    */
-  record PanelAnswer(String filter, ResultTable table) {}
+  record PanelAnswer(String filter, ResultTable table, String sql) {}
 
   private PipelineApi() {}
 
@@ -105,9 +107,13 @@ public final class PipelineApi {
     Instant now = Instant.now();
     TimeRange range = TimeRange.parse(request.parameters(), now);
     String org = request.org();
-    JsonNode result = request.clickhouse().query(range.bind(panel.sql()).bind("org", org));
-    ResultTable table = ResultTable.of(result, range, request.people());
-    return new PanelAnswer(org + ", " + range, table.withRunning(panel.isRunning(range, now)));
+    Sql query = range.bind(panel.sql()).bind("org", org);
+    ResultTable table = ResultTable.of(request.clickhouse().query(query), range, request.people());
+    String filter = org + ", " + range;
+    return new PanelAnswer(
+        filter,
+        table.withRunning(panel.isRunning(range, now)),
+        SqlEditor.query(panel.title() + ": " + filter, query));
   }
 
   private static Map<String, Object> search(ApiRequest request) {

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
@@ -33,9 +34,11 @@ final class WebFiles {
   private final Map<String, WebFile> files = new ConcurrentHashMap<>();
 
   private final ApplicationPages application;
+  private final Optional<String> sqlEditor;
 
-  WebFiles(ApplicationPages application) {
+  WebFiles(ApplicationPages application, Optional<String> sqlEditor) {
     this.application = application;
+    this.sqlEditor = sqlEditor;
   }
 
   /** Sends a file. Javalin turns the response into a 304 if the request has a matching ETag. */
@@ -65,6 +68,8 @@ final class WebFiles {
 
   private byte[] withApplication(byte[] page) {
     StringBuilder tags = new StringBuilder();
+    sqlEditor.ifPresent(
+        address -> tags.append("<meta name=\"sql-editor\" content=\"%s\">".formatted(address)));
     for (String sheet : application.styleSheets()) {
       tags.append("<link rel=\"stylesheet\" href=\"./%s\">".formatted(sheet));
     }

@@ -100,6 +100,14 @@ class TableSummaryReaderIT {
   }
 
   @Test
+  void theAnalystCanRunTheQueryOfEachCard() {
+    assertThat(summaries.read("acme", Set.of(), PeopleVisibility.HIDDEN))
+        .filteredOn(summary -> !summary.query().isEmpty())
+        .extracting(summary -> database.analyst().text(summary.query(), "TSV").lines().count())
+        .containsExactly(3L, 2L, 1L, 2L);
+  }
+
+  @Test
   void theCountsOfABrokenTableAreUnknown() {
     assertThat(summaries.read("acme", Set.of(), PeopleVisibility.HIDDEN).get(0).warning())
         .contains("could not count");

@@ -24,6 +24,7 @@ import dev.hookline.maintenance.erasure.ErasureFilter;
 import dev.hookline.maintenance.erasure.ErasureService;
 import dev.hookline.outbox.OutboxConfig;
 import dev.hookline.outbox.OutboxEvents;
+import dev.hookline.panels.SqlEditor;
 import dev.hookline.schema.MigrationSettings;
 import dev.hookline.secrets.ConnectedSecrets;
 import dev.hookline.secrets.OrganisationConfig;
@@ -168,6 +169,11 @@ public record Installation(
     endpoints.put(Component.CLICKHOUSE, clickhouse.url.toString());
     worker.ifPresent(address -> endpoints.put(Component.WORKER, address.toString()));
     return endpoints;
+  }
+
+  /** Returns the address of ClickHouse's SQL editor, for the analyst user. */
+  public String sqlEditor() {
+    return SqlEditor.address(clickhouse.url, clickhouse.database);
   }
 
   /** Queries the installation's servers, and returns their health and the state of the pipeline. */

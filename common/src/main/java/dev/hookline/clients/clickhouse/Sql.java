@@ -11,6 +11,8 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.UUID;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.apache.hc.client5.http.entity.mime.MultipartEntityBuilder;
 
 /**
@@ -32,6 +34,8 @@ public record Sql(String text, Map<String, String> parameters) {
 
   /** The default of ClickHouse's {@code http_max_field_value_size}. */
   public static final int MAX_VALUE_LENGTH = 128 << 10;
+
+  private static final Pattern PLACEHOLDER = Pattern.compile("\\{(\\w+):([^{}]+)}");
 
   public Sql {
     parameters = Map.copyOf(parameters);
@@ -73,6 +77,26 @@ public record Sql(String text, Map<String, String> parameters) {
     Map<String, String> bound = new HashMap<>(parameters);
     bound.putAll(sql.parameters);
     return new Sql(text.replace("${" + name + "}", sql.text), bound);
+  }
+
+  /**
+   * Returns the statement with a literal in place of each parameter, for a person to read or edit.
+   * All parameters must be bound, and be strings, integers or times.
+   */
+  public String withLiterals() {
+    return PLACEHOLDER
+        .matcher(text)
+        .replaceAll(
+            found ->
+                Matcher.quoteReplacement(literal(parameters.get(found.group(1)), found.group(2))));
+  }
+
+  private static String literal(String escaped, String type) {
+    String quoted = "'" + escaped.replace("'", "\\'") + "'";
+    if (type.startsWith("DateTime64")) {
+      return "toDateTime64(" + quoted + ", 3, 'UTC')";
+    }
+    return type.contains("Int") ? escaped : quoted;
   }
 
   /**

@@ -63,8 +63,8 @@ public final class MetricsPages {
       Set<String> repos,
       Set<String> services) {}
 
-  /** A panel's rows, and a description of the filter that was applied. */
-  record PanelAnswer(String filter, PanelResult table) {}
+  /** A description of the applied filter, a panel's rows, and its query for the SQL editor. */
+  record PanelAnswer(String filter, PanelResult table, String sql) {}
 
   /** A search result, and the status label that the page shows for each state of a change. */
   record SearchAnswer(
@@ -129,7 +129,10 @@ public final class MetricsPages {
   private static PanelAnswer panel(ApiRequest request) {
     Panel panel = request.named(Panels.all());
     PanelFilter filter = filter(request);
-    return new PanelAnswer(filter.toString(), reader(request).panelWithWarnings(panel, filter));
+    return new PanelAnswer(
+        filter.toString(),
+        reader(request).panelWithWarnings(panel, filter),
+        PanelReader.editorQuery(panel, filter));
   }
 
   private static ExplanationResult explain(ApiRequest request) {

@@ -102,6 +102,26 @@ public record Explanation(
         .formatted(sql);
   }
 
+  /** Returns whether the series selects the 80th or 90th percentile instead of the median. */
+  boolean isPercentile(String series) {
+    return total == Total.MEDIAN && series.matches("p[89]0");
+  }
+
+  /** Returns the SQL that computes only the number that the page shows, for the SQL editor. */
+  String editorSql(String series) {
+    boolean isDuration = unit == ColumnUnit.SECONDS || unit == ColumnUnit.WORKING_SECONDS;
+    return """
+        WITH candidates AS (
+        %s)
+        -- To list the rows behind the number, end with: SELECT * FROM candidates
+        SELECT %s AS %s, countIf(counted) AS counted_rows
+        FROM candidates"""
+        .formatted(
+            sql.indent(4),
+            isPercentile(series) ? total.sql.replace("0.5", "0." + series.charAt(1)) : total.sql,
+            metric.replace('-', '_') + (isDuration ? "_seconds" : ""));
+  }
+
   /** Returns the names of the parameters that the query uses. */
   public Set<String> parameters() {
     return Panel.parametersOf(sql);

@@ -2,10 +2,12 @@ package dev.hookline.reports.panel;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.hookline.clients.Numbers;
+import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.panels.Cell;
 import dev.hookline.panels.ColumnUnit;
 import dev.hookline.panels.ResultTable;
 import dev.hookline.panels.ResultTable.Column;
+import dev.hookline.panels.SqlEditor;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,6 +25,7 @@ import java.util.Map;
  *     empty if all count
  * @param candidates the total number of candidates, which may exceed the rows of the table
  * @param table one row per candidate: the counted ones first, then by descending value
+ * @param sql the query that computes the value, for the SQL editor
  */
 public record ExplanationResult(
     String title,
@@ -31,7 +34,8 @@ public record ExplanationResult(
     String total,
     String notCounted,
     long candidates,
-    ResultTable table) {
+    ResultTable table,
+    String sql) {
 
   private static final String GUESS =
       "\"By a guess\" means that no event proves that the deployment contains the change. The change's page and 'hookline where' say what would prove it.";
@@ -49,14 +53,17 @@ public record ExplanationResult(
     }
     boolean isOfSeries = !series.isEmpty() && explanation.parameters().contains("series");
     boolean listsGuess = rows.valueStream().anyMatch(ExplanationResult::countsByGuess);
+    String title = explanation.title() + (isOfSeries ? " (" + series + ")" : "");
+    Sql query = filter.bind(explanation.editorSql(series)).bind("series", series);
     return new ExplanationResult(
-        explanation.title() + (isOfSeries ? " (" + series + ")" : ""),
+        title,
         explanation.about() + (listsGuess ? " " + GUESS : ""),
         filter.toString(),
         total(explanation, series, total),
         String.join(", ", reasons),
         candidates,
-        table(explanation, series, rows, filter.zone()));
+        table(explanation, series, rows, filter.zone()),
+        SqlEditor.query(title + ": " + filter, query));
   }
 
   /** Returns a copy with the given total, and with the given notes on its table. */
@@ -68,7 +75,8 @@ public record ExplanationResult(
         newTotal,
         notCounted,
         candidates,
-        new ResultTable(table.columns(), table.rows(), notes));
+        new ResultTable(table.columns(), table.rows(), notes),
+        sql);
   }
 
   private static String total(Explanation explanation, String series, JsonNode row) {
@@ -76,8 +84,7 @@ public record ExplanationResult(
     if (counted == 0 && explanation.total() != Explanation.Total.SUM) {
       return "no data";
     }
-    boolean isPercentile =
-        explanation.total() == Explanation.Total.MEDIAN && series.matches("p[89]0");
+    boolean isPercentile = explanation.isPercentile(series);
     double total = row.path(isPercentile ? series : "total").asDouble();
     String basis = isPercentile ? "the " + series.substring(1) + "th percentile" : "the median";
     if (explanation.total() == Explanation.Total.MEAN) {

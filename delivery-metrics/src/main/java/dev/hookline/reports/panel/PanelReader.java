@@ -8,6 +8,7 @@ import dev.hookline.panels.Panel;
 import dev.hookline.panels.PeopleVisibility;
 import dev.hookline.panels.ResultTable;
 import dev.hookline.panels.ResultTable.Column;
+import dev.hookline.panels.SqlEditor;
 import dev.hookline.reports.panel.WarningReader.Warning;
 import dev.hookline.reports.query.AsyncQuery;
 import java.time.Instant;
@@ -44,13 +45,12 @@ public record PanelReader(ClickHouseClient clickhouse, PeopleVisibility people) 
 
   /** Runs a panel's query, and formats the result as a table. */
   public ResultTable panel(Panel panel, PanelFilter requested) {
-    boolean isDoraTable = panel.has("result", "dora-table");
-    PanelFilter filter = isDoraTable ? requested.withMaxPeriods(DoraTable.MAX_PERIODS) : requested;
+    PanelFilter filter = applied(panel, requested);
     JsonNode result = clickhouse.query(filter.bind(panel.sql()));
     JsonNode data = result.path("data");
     Instant now = Instant.now();
     ResultTable table;
-    if (isDoraTable) {
+    if (panel.has("result", "dora-table")) {
       String kind = result.at("/meta/0/name").asText();
       table =
           new DoraTable(kind, filter, now).table(data, new VerdictLookup(clickhouse, filter, kind));
@@ -67,6 +67,19 @@ public record PanelReader(ClickHouseClient clickhouse, PeopleVisibility people) 
       table = relabelled(ResultTable.of(result, filter.range(), people));
     }
     return table.withRunning(panel.isRunning(filter.range(), now));
+  }
+
+  /** Returns the query that {@link #panel} runs, as the SQL editor shows it. */
+  public static String editorQuery(Panel panel, PanelFilter requested) {
+    PanelFilter filter = applied(panel, requested);
+    return SqlEditor.query(
+        panel.title() + ": " + filter.reducedTo(panel.parameters()), filter.bind(panel.sql()));
+  }
+
+  private static PanelFilter applied(Panel panel, PanelFilter requested) {
+    return panel.has("result", "dora-table")
+        ? requested.withMaxPeriods(DoraTable.MAX_PERIODS)
+        : requested;
   }
 
   private static ResultTable relabelled(ResultTable table) {

@@ -3,9 +3,12 @@ package dev.hookline.reports.panel;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.factstore.FactStore;
 import dev.hookline.panels.Panel;
+import dev.hookline.panels.TimeRange;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.simulator.acme.OrganisationHistory;
 import dev.hookline.standalone.servers.ServerType;
@@ -22,6 +25,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import org.assertj.core.data.Offset;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -118,6 +122,57 @@ class PanelsOfHistoryIT {
         assertThat(rowCount).as(view).isEqualTo(run(query).size());
       }
     }
+  }
+
+  @Test
+  void theQueryInTheSqlEditorGivesTheRowsOfItsPanel() {
+    for (PanelFilter filter : editorFilters()) {
+      for (Panel panel : Panels.all().values()) {
+        // The waits in these panels last until now, so only the first column is the same twice.
+        int columns = Set.of("not-yet-live", "waiting-for-review").contains(panel.name()) ? 1 : 99;
+        Function<Sql, List<List<String>>> rows =
+            query ->
+                read(query.text(), query.parameters()).stream()
+                    .map(row -> row.stream().limit(columns).toList())
+                    .toList();
+        assertThat(rows.apply(Sql.of(PanelReader.editorQuery(panel, filter))))
+            .as(panel.name())
+            .containsExactlyInAnyOrderElementsOf(rows.apply(filter.bind(panel.sql())));
+      }
+    }
+  }
+
+  @Test
+  void theQueryInTheSqlEditorGivesTheNumberOfItsExplanation() {
+    for (PanelFilter filter : editorFilters()) {
+      for (Explanation explanation : Panels.explanations().values()) {
+        String series = filter.team().isEmpty() ? "" : "p90";
+        Sql total = filter.bind(explanation.totalSql()).bind("series", series);
+        JsonNode expected = database.analyst().query(total).at("/data/0");
+        String query =
+            ExplanationResult.of(explanation, filter, series, expected, MissingNode.getInstance())
+                .sql();
+        assertThat(database.analyst().query(Sql.of(query)).at("/data/0"))
+            .as(explanation.metric())
+            .containsExactly(
+                expected.get(explanation.isPercentile(series) ? series : "total"),
+                expected.get("counted_rows"));
+      }
+    }
+  }
+
+  /**
+   * Returns a filter that selects everything, and one that sets the repository, team and service.
+   */
+  private static List<PanelFilter> editorFilters() {
+    TimeRange range =
+        TimeRange.of(Instant.parse("2026-01-05T00:00:00Z"), Instant.parse("2026-03-01T00:00:00Z"));
+    Map<String, String> most = filtered();
+    long repoId = Long.parseLong(most.get("repo_id"));
+    String service = run("SELECT min(service) FROM v_services WHERE repo_id = " + repoId).get(0);
+    return List.of(
+        new PanelFilter("acme", "", 0, "", "", range),
+        new PanelFilter("acme", "repo", repoId, most.get("team"), service, range));
   }
 
   @Test

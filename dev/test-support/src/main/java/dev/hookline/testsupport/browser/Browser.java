@@ -77,9 +77,14 @@ public final class Browser implements AutoCloseable {
         Map.of("features", List.of(Map.of("name", "prefers-color-scheme", "value", theme))));
   }
 
+  /** Opens the URL of any page. */
+  public void load(String address) {
+    driver.get(address);
+  }
+
   /** Opens the URL of a Hookline page, and waits until its content and charts are drawn. */
   public void open(String address) {
-    driver.get(address);
+    load(address);
     awaitTrue(
         "document.querySelector('main[aria-busy=false]')"
             + " && !document.querySelector('hookline-chart:empty, .not-loaded, #problem:not(:empty)')");

@@ -186,6 +186,11 @@ public final class UpCommand extends ContextCommand implements Callable<Integer>
               endpoints.put("console", page.toString());
               terminal.print("  web page   " + describeConsole(page));
             });
+    terminal.print(
+        "  SQL editor %s (the password is in %s)"
+            .formatted(
+                installation.sqlEditor(),
+                Password.ANALYST.file(new DataDirectory(context.home()))));
     installation
         .endpoints()
         .forEach(
@@ -197,7 +202,8 @@ public final class UpCommand extends ContextCommand implements Callable<Integer>
       terminal.print(
           "  redis      not installed: the gateway keeps its idempotency keys in memory");
     }
-    terminal.print("read ClickHouse by " + CliContext.COMMAND + " query 'SHOW TABLES'");
+
+    terminal.print("list the views and tables: " + CliContext.COMMAND + " query");
     installation
         .backup()
         .to()

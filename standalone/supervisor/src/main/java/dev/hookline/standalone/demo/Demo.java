@@ -16,6 +16,8 @@ import dev.hookline.provider.github.GitHubProvider;
 import dev.hookline.provider.jira.JiraProvider;
 import dev.hookline.simulator.acme.AcmeHistory;
 import dev.hookline.simulator.organisation.Webhook;
+import dev.hookline.standalone.servers.DataDirectory;
+import dev.hookline.standalone.servers.Password;
 import dev.hookline.standalone.supervisor.StackSettings;
 import dev.hookline.standalone.supervisor.Supervisor;
 import dev.hookline.standalone.traffic.Attempt;
@@ -112,6 +114,11 @@ public final class Demo {
       DemoPrinter.proof(terminal, report);
       plugin.printResults(installation, terminal);
       DemoPrinter.nextSteps(terminal, plugin.commandsToTry(), installation.console(), exit);
+      if (!exit) {
+        terminal.print("Run SQL in the browser: " + installation.sqlEditor());
+        terminal.print(
+            "  Its password is in " + Password.ANALYST.file(new DataDirectory(context.home())));
+      }
       terminal.result(report.json());
       if (exit) {
         stack.muteSteps();

@@ -288,6 +288,7 @@ public final class StackSettings {
     variables.put(portVariable("console"), Integer.toString(port("console")));
     variables.put(portVariable("worker"), Integer.toString(port("worker")));
     variables.put("HOOKLINE_WORKER", worker());
+    variables.putIfAbsent("HOOKLINE_SQL_EDITOR", "http://" + address("clickhouse"));
     variables.put("HOOKLINE_GATEWAY", gateway);
     variables.put("HOOKLINE_ADMIN", admin);
     variables.put(BACKUP_TO, backups());

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.hookline.cli.installation.Installation;
+import dev.hookline.standalone.servers.DataDirectory;
+import dev.hookline.standalone.servers.Password;
 import dev.hookline.status.Figure;
 import dev.hookline.testsupport.browser.Browser;
 import dev.hookline.testsupport.docs.Checkout;
@@ -18,15 +20,18 @@ import java.nio.file.Files;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
+import org.openqa.selenium.Keys;
 
 /** Tests what the console reads from a running gateway and job. {@link DemoIT} runs these tests. */
 abstract class PipelinePageChecks {
   private final Installation installation;
   private final boolean hasRedis;
+  private final String password;
 
   PipelinePageChecks(RunningStack stack) {
     installation = stack.installation;
     hasRedis = stack.state().has("redis");
+    password = Password.ANALYST.read(new DataDirectory(stack.home));
   }
 
   @Test
@@ -39,6 +44,23 @@ abstract class PipelinePageChecks {
       browser.awaitText("[data-figure=rows]", Integer.toString(DemoIT.EVENTS));
       browser.awaitTrue("!/–|Unknown/.test(document.querySelector('.drawing').textContent)");
       assertThat(browser.takeErrors()).isEmpty();
+    }
+  }
+
+  @Test
+  void aCardOpensItsQueryInTheSqlEditor() throws IOException {
+    try (Browser browser = new Browser()) {
+      browser.open(installation.console().orElseThrow() + "/?page=pipeline");
+      browser.awaitText("#panel-event-types", "Open in SQL");
+      String link =
+          browser.evaluate("document.querySelector('#panel-event-types .sql').href").asText();
+      assertThat(link).startsWith(installation.sqlEditor() + "#").doesNotContain(password);
+
+      browser.load(link);
+      browser.evaluate("document.getElementById('password').focus()");
+      browser.type(password, Keys.ENTER);
+      browser.awaitTrue(
+          "document.querySelector('query-result')?.shadowRoot.textContent.includes('pull_request_review')");
     }
   }
 
