@@ -1,4 +1,4 @@
--- For each webhook, the time in which every delivery has arrived.
+-- Webhooks, with the period in which every delivery has arrived.
 CREATE VIEW ${database}.v_completeness
 (
     org            LowCardinality(String) COMMENT 'organisation',

@@ -1,4 +1,4 @@
--- The hourly activity per person: internal_employee_windows plus internal_employee_late_hours.
+-- The hourly activity per person. It is internal_employee_windows plus internal_employee_late_hours.
 CREATE VIEW ${database}.v_employee_metrics_hourly
 (
     org                   LowCardinality(String) COMMENT 'organisation, from the URL of the webhook',

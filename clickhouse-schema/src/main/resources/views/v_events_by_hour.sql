@@ -1,4 +1,4 @@
--- The number of events by type and hour, without delay.
+-- The number of events by type and hour. It has no delay.
 CREATE VIEW ${database}.v_events_by_hour
 (
     org              LowCardinality(String) COMMENT 'organisation, from the URL of the webhook',

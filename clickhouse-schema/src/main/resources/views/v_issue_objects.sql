@@ -1,4 +1,4 @@
--- The newest state of each issue, as its provider has reported it. Deleted issues are left out.
+-- Issues as their provider last reported them. Deleted issues are left out.
 CREATE VIEW ${database}.v_issue_objects
 (
     org          LowCardinality(String) COMMENT 'organisation',

@@ -1,4 +1,5 @@
--- The deliveries that had no row. It searches the events itself, so a redelivery counts as soon as it is a row.
+-- Deliveries that GitHub lists, but that have no event.
+-- It searches the events itself, so a redelivery counts as soon as it is a row.
 CREATE VIEW ${database}.v_missed_deliveries
 (
     org          LowCardinality(String) COMMENT 'organisation',

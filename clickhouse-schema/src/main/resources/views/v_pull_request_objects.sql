@@ -1,4 +1,4 @@
--- The newest state of each pull request or merge request, as its provider has reported it.
+-- Pull requests as their provider last reported them. Merge requests are included.
 CREATE VIEW ${database}.v_pull_request_objects
 (
     org              LowCardinality(String) COMMENT 'organisation',

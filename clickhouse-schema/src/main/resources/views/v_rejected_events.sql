@@ -1,4 +1,4 @@
--- The rejected events without their payloads, each with its state: open, replayed or dropped.
+-- Rejected events, with the reason. It has no payloads, and adds the state: open, replayed or dropped.
 CREATE VIEW ${database}.v_rejected_events
 (
     state String COMMENT 'open, or else replayed or dropped, as hookline rejects decided'

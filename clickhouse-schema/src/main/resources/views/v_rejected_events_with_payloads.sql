@@ -1,4 +1,4 @@
--- The same as v_rejected_events, with the payloads. The analyst cannot read them.
+-- Rejected events with their payloads (needs --payloads). The analyst cannot read them.
 CREATE VIEW ${database}.v_rejected_events_with_payloads
 (
     state String COMMENT 'open, or else replayed or dropped, as hookline rejects decided'

@@ -1,4 +1,4 @@
--- Each account with its kind and its person, according to the catalog.
+-- Accounts, with their names and persons. The catalog decides the kind and the person.
 -- An account that an issue or pull request names only by its id has an empty login.
 -- The catalog may refer to an account by a former login, unless another account has that login now.
 CREATE VIEW ${database}.v_accounts

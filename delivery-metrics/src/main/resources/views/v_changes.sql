@@ -1,4 +1,4 @@
--- Merged pull requests and direct commits, with the deployment that delivered each.
+-- Merged pull requests and direct commits, with their lead time. Each has the deployment that delivered it.
 --
 -- The lead time has four parts, which add up:
 --

@@ -1,5 +1,5 @@
--- The CI checks of each commit, which are the workflow runs that a push, a pull request or a merge queue started for
--- it.
+-- The result of each commit's CI checks. These are the workflow runs that a push, a pull request or a merge queue
+-- started for it.
 --
 -- A run has the result of its last attempt, but the durations of its longest attempt, because a re-run may repeat only
 -- one job. Among runs with the same workflow and event, the last one that was not skipped is the deciding run.

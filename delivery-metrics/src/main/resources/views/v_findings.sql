@@ -1,4 +1,4 @@
--- The findings of each organisation's last computation. delivery-metrics/docs/findings.md describes the method.
+-- Notable changes in the metrics, as last computed. delivery-metrics/docs/findings.md describes the method.
 CREATE VIEW ${database}.v_findings
 (
     org            LowCardinality(String) COMMENT 'organisation',

@@ -1,4 +1,4 @@
--- Pull requests with all their times, and the deployment that delivered each.
+-- Pull requests, with their times, reviews and deployment.
 CREATE VIEW ${database}.v_pull_requests
 (only_moves_changes Bool COMMENT 'whether it is a promotion or a backport, which the figures of pull requests leave out') AS
 SELECT * EXCEPT (scope, row_id, version, writer, is_deleted),

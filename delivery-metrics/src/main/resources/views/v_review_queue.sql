@@ -1,4 +1,4 @@
--- The pull requests that are open, ready for review and not approved, except those of bots. The wait for next_actor is
+-- Pull requests that wait for an approval. They are open, ready for review and not of bots. The wait for next_actor is
 -- measured from waiting_since until the `at` parameter, which defaults to now.
 --
 -- Call it as SELECT * FROM v_review_queue()

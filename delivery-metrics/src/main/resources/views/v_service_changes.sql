@@ -1,4 +1,4 @@
--- One row for each change and each of its services, with that service's deployment and lead time. Until a service
+-- The lead time of each change in each of its services. A row has that service's deployment. Until a service
 -- deploys the change, its row in fact_changes applies to all its services.
 CREATE VIEW ${database}.v_service_changes
 (

@@ -30,8 +30,10 @@ import java.util.regex.Pattern;
  * @param clauses the text between the name and {@code AS}, such as the columns
  * @param select the query, before placeholders are replaced
  * @param example the query in its comment line {@code -- Call it as …}; empty if it has none
+ * @param summary the first sentence of its first line, which {@code hookline query} shows
  */
-public record View(String name, Kind kind, String clauses, String select, String example) {
+public record View(
+    String name, Kind kind, String clauses, String select, String example, String summary) {
 
   /** When ClickHouse runs the query. */
   public enum Kind {
@@ -50,6 +52,7 @@ public record View(String name, Kind kind, String clauses, String select, String
               + "SELECT\\s+\\*(?: EXCEPT \\(([\\w, ]+)\\))?(?: REPLACE \\([\\w ()]+\\))?(?:,.+)?"
               + "\\sFROM \\$\\{database}\\.(\\w+) FINAL(?: WHERE [^\n]+\\s+UNION ALL\\s.+)?");
   private static final Pattern EXAMPLE = Pattern.compile("(?m)^-- Call it as (.+)");
+  private static final Pattern SUMMARY = Pattern.compile("(?m)\\A-- (.+?)\\.(?: |$)");
   private static final Pattern COMMENT_LINE = Pattern.compile("(?m)^[ \t]*--.*\n?");
   private static final Pattern STATEMENT =
       Pattern.compile(
@@ -79,7 +82,9 @@ public record View(String name, Kind kind, String clauses, String select, String
     Kind kind = parts.group(1) == null ? Kind.PLAIN : Kind.INCREMENTAL;
     Matcher call = EXAMPLE.matcher(sql);
     String example = call.find() ? call.group(1) : "";
-    return new View(parts.group(2), kind, parts.group(3), parts.group(4), example);
+    Matcher sentence = SUMMARY.matcher(sql);
+    String summary = sentence.find() ? sentence.group(1) : "";
+    return new View(parts.group(2), kind, parts.group(3), parts.group(4), example, summary);
   }
 
   /**
@@ -133,7 +138,7 @@ public record View(String name, Kind kind, String clauses, String select, String
                 .formatted(column.name(), column.type(), Literals.of(column.comment())));
       }
     }
-    return new View(name, kind, columns.toString(), select, example);
+    return new View(name, kind, columns.toString(), select, example, summary);
   }
 
   /** Returns the statement that creates the view, with the placeholder {@code comment}. */

@@ -79,7 +79,8 @@ class ViewMigrationIT {
                         view.kind(),
                         view.clauses(),
                         view.select() + " ",
-                        view.example()))
+                        view.example(),
+                        view.summary()))
             .toList();
 
     assertThat(database.migrate(Schema.pipeline().migrations(), edited).appliedViews())

@@ -33,7 +33,7 @@ class ViewTest {
         SELECT * FROM ${database}.t;
         """
             .replace("\n", "\r\n");
-    assertThat(View.of("a.sql", sql)).isEqualTo(view("a", "t"));
+    assertThat(View.of("a.sql", sql).create()).isEqualTo(view("a", "t").create());
   }
 
   @ParameterizedTest

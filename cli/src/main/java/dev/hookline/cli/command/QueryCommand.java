@@ -9,11 +9,10 @@ import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.ClickHouseException;
 import dev.hookline.clients.clickhouse.Sql;
-import dev.hookline.schema.View;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Map;
-import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -24,15 +23,11 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "query",
     description = "Run one SQL statement as the read-only analyst user.",
-    footer = {
-      "",
-      "Query the views, whose names begin with v_. To list them, run: hookline query"
-          + " 'SHOW TABLES'"
-    })
+    footer = {"", "Without a statement, it lists the views and your tables."})
 public final class QueryCommand extends InstallationCommand {
 
-  @Parameters(paramLabel = "SQL", description = "The statement.")
-  private String sql;
+  @Parameters(paramLabel = "SQL", arity = "0..1", description = "The statement.")
+  private @Nullable String sql;
 
   @Option(
       names = "--format",
@@ -56,7 +51,11 @@ public final class QueryCommand extends InstallationCommand {
   @Override
   public Integer call() {
     Terminal terminal = context.terminal(false);
-    try (InputStream result = run(terminal, loadInstallation())) {
+    if (sql == null) {
+      QueryHelp.printTables(loadInstallation().analyst(), terminal);
+      return ExitCode.OK;
+    }
+    try (InputStream result = run(sql, terminal, loadInstallation())) {
       if (raw) {
         result.transferTo(context.out());
         context.out().flush();
@@ -72,13 +71,13 @@ public final class QueryCommand extends InstallationCommand {
     return ExitCode.OK;
   }
 
-  private InputStream run(Terminal terminal, Installation installation) {
+  private InputStream run(String statement, Terminal terminal, Installation installation) {
     try (Progress progress = terminal.progress("querying")) {
       progress.accept("ClickHouse");
       return (withPayloads ? limitedAuditor(installation) : installation.analyst())
-          .run(Sql.of(sql), format);
+          .run(Sql.of(statement), format);
     } catch (ClickHouseException e) {
-      throw e.isRejected() ? HooklineException.checkFailed(e.getMessage() + examples()) : e;
+      throw e.isRejected() ? HooklineException.checkFailed(QueryHelp.explain(e, statement)) : e;
     }
   }
 
@@ -94,16 +93,5 @@ public final class QueryCommand extends InstallationCommand {
     return bytes > 0 && bytes < auditorBytes
         ? auditor.withSettings(Map.of("max_memory_usage", Long.toString(bytes)))
         : auditor;
-  }
-
-  /**
-   * Returns a usage example for each parameterized view in the statement, because ClickHouse's
-   * errors do not say which parameters a view has.
-   */
-  private String examples() {
-    return View.all().stream()
-        .filter(view -> !view.example().isEmpty() && sql.contains(view.name()))
-        .map(view -> " " + view.name() + " has parameters. Call it as " + view.example())
-        .collect(Collectors.joining());
   }
 }

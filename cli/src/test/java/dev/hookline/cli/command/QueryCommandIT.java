@@ -2,51 +2,62 @@ package dev.hookline.cli.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hookline.cli.CommandRun;
-import dev.hookline.cli.installation.Installation;
-import dev.hookline.standalone.servers.Password;
-import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
+import dev.hookline.cli.TestInstallation;
+import dev.hookline.schema.MigratedDatabase;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class QueryCommandIT {
   private static final String GREEDY = "SELECT uniqExact(number) FROM numbers(3000000)";
 
-  @Test
-  void aQueryWithPayloadsHasTheAnalystsMemoryAndTheAuditHasMore(@TempDir Path home)
-      throws IOException {
+  @TempDir private static Path home;
+  private static MigratedDatabase database;
+  private static TestInstallation installation;
+
+  @BeforeAll
+  static void start() throws IOException {
     Files.writeString(
-        Files.createDirectories(home.resolve("conf/users.d")).resolve("small-machine.xml"),
+        Files.createDirectories(home.resolve("clickhouse/conf/users.d"))
+            .resolve("small-machine.xml"),
         """
         <clickhouse><profiles><hookline_analyst>
           <max_memory_usage_for_user>20971520</max_memory_usage_for_user>
         </hookline_analyst></profiles></clickhouse>""");
-    try (EmbeddedClickHouse server = EmbeddedClickHouse.startForTests(home)) {
-      Path file =
-          Files.writeString(
-              home.resolve("installation.yaml"),
-              """
-              gateway: http://127.0.0.1:1
-              admin: http://127.0.0.1:1
-              flink: http://127.0.0.1:1
-              kafka: {bootstrapServers: "127.0.0.1:1"}
-              clickhouse: {url: "%s", database: system, analystPassword: "%s", auditorPassword: "%s"}
-              """
-                  .formatted(
-                      server.httpUrl(),
-                      server.analystPassword(),
-                      server.passwordOf(Password.AUDITOR)));
+    database = MigratedDatabase.withRealGrants(home, /* sync= */ false);
+    installation = TestInstallation.create(home, database);
+  }
 
-      CommandRun query =
-          CommandRun.of(home, "query", "--payloads", GREEDY, "--installation=" + file);
+  @AfterAll
+  static void stop() {
+    database.server().close();
+  }
 
-      assertThat(query.err()).contains("maximum: 20.00 MiB");
-      assertThat(Installation.load(file, Map.of()).auditor().text(GREEDY, "TSV"))
-          .isEqualTo("3000000\n");
+  @Test
+  void aQueryWithPayloadsHasTheAnalystsMemoryAndTheAuditHasMore() {
+    assertThat(installation.run("query", "--payloads", GREEDY).err())
+        .contains("maximum: 20.00 MiB");
+    assertThat(installation.load().auditor().text(GREEDY, "TSV")).isEqualTo("3000000\n");
+  }
+
+  @Test
+  void aDeniedQuerySuggestsPayloadsOnlyWhereThatHelps() {
+    for (String table : List.of("v_events_with_payloads", "rejected_events")) {
+      String query = "SELECT * FROM " + table;
+      assertThat(installation.run("query", query).err())
+          .contains("Add --payloads")
+          .hasSizeLessThan(400);
+      assertThat(installation.run("query", "--payloads", query).exitCode()).isZero();
+    }
+    for (String query : List.of("SELECT * FROM system.parts", "DROP TABLE rejected_events")) {
+      assertThat(installation.run("query", query).err())
+          .contains("rejected the query")
+          .doesNotContain("--payloads");
     }
   }
 }

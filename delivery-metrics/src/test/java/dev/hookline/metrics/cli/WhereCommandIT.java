@@ -18,6 +18,7 @@ import dev.hookline.simulator.organisation.User;
 import dev.hookline.simulator.organisation.Webhook;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.standalone.servers.process.Jvm;
+import dev.hookline.tables.UserTableMigrator;
 import dev.hookline.testsupport.junit.ServersExtension;
 import io.modelcontextprotocol.client.McpClient;
 import io.modelcontextprotocol.client.McpSyncClient;
@@ -28,6 +29,7 @@ import io.modelcontextprotocol.spec.McpSchema.CallToolRequest;
 import io.modelcontextprotocol.spec.McpSchema.CallToolResult;
 import io.modelcontextprotocol.spec.McpSchema.Tool;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -39,8 +41,12 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests the output of {@code where}. {@code SearchIT} tests the search itself. */
+/**
+ * Tests the output of {@code where} and {@code query}. {@code SearchIT} tests the search itself.
+ */
 class WhereCommandIT {
   @RegisterExtension
   static final ServersExtension SERVERS = ServersExtension.with(ServerType.CLICKHOUSE);
@@ -72,6 +78,14 @@ class WhereCommandIT {
         .add(new EventIdentity("acme", "github", "1"), "ping", "{}", Instant.now())
         .flush();
     FactStore.updateAll(database.writer());
+    Path tables = Files.createDirectory(home.resolve("tables"));
+    Files.writeString(
+        tables.resolve("orders.yaml"),
+        "{source: custom-shop, key: id, columns: {id: {path: id, type: Int64}}}");
+    Files.writeString(
+        tables.resolve("daily.yaml"), "{from: orders, window: 1d, columns: {events: count()}}");
+    Files.writeString(tables.resolve("totals.sql"), "-- every: 1d\nSELECT 1 AS one");
+    assertThat(new UserTableMigrator(database.writer(), line -> {}).apply(tables, "")).isTrue();
     installation = TestInstallation.create(home, database);
   }
 
@@ -95,12 +109,46 @@ class WhereCommandIT {
         .matches("service acme/shop: \\S*\\?page=delivery&org=umbrella&service=acme%2Fshop\n");
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          * FROM v_review_queue                 | SELECT * FROM v_review_queue()
+          org FROM v_review_queue               | SELECT * FROM v_review_queue()
+          count() FROM v_dora                   | `to` = now())
+          * FROM v_dora(team = 'a')             | `to` = now())
+          e.payload FROM v_events e             | Read v_events_with_payloads, and add --payloads.
+          payload FROM v_rejected_events        | Read v_rejected_events_with_payloads, and add --payloads.
+          * FROM orders                         | your tables with their database.
+          nope FROM v_dora(org = 'a')           | (UNKNOWN_IDENTIFIER)
+          nope AS payload FROM v_events         | (UNKNOWN_IDENTIFIER)
+          """)
+  void aQuerysErrorIsShortAndEndsWithTheWayOutIfThereIsOne(String select, String end) {
+    assertThat(installation.run("query", "SELECT " + select).err().strip())
+        .endsWith(end)
+        .hasSizeLessThan(400);
+  }
+
   @Test
-  void aQueryThatLacksAViewsParametersGetsTheCall() {
-    assertThat(installation.run("query", "SELECT * FROM v_review_queue").err())
-        .contains("SELECT * FROM v_review_queue()");
-    assertThat(installation.run("query", "SELECT * FROM v_dora(team = 'a')").err())
-        .contains("SELECT * FROM v_dora(org = 'acme', ");
+  void aQueryWithoutAStatementListsTheViewsAndTheUsersTables() {
+    String list = installation.output("query");
+
+    assertThat(list.replaceAll(" +", " "))
+        .contains(
+            "\nv_events Every event, once, without its payload\n",
+            "\nv_dora(org = 'acme') The DORA",
+            "\nv_review_queue() Pull requests",
+            """
+            migrated_own.daily Rollup of orders
+            migrated_own.orders Typed table of events from custom-shop
+            migrated_own.orders_current Current state of orders
+            migrated_own.totals Derived table
+            """)
+        .doesNotContain("internal_", "typed_", ".inner");
+    assertThat(list.lines().filter(line -> line.startsWith("v_")))
+        .allMatch(line -> line.matches(".+  \\S.{10,}") && line.length() <= 100);
   }
 
   @Test

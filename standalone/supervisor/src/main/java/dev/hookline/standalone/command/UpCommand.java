@@ -202,7 +202,6 @@ public final class UpCommand extends ContextCommand implements Callable<Integer>
       terminal.print(
           "  redis      not installed: the gateway keeps its idempotency keys in memory");
     }
-
     terminal.print("list the views and tables: " + CliContext.COMMAND + " query");
     installation
         .backup()
