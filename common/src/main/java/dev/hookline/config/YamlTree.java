@@ -30,11 +30,16 @@ final class YamlTree {
 
   private static final Pattern UNQUOTED_MARK = Pattern.compile("(^|[\\s\\[{,])[!*]");
 
+  /** A comma within braces that is followed by neither a key nor the closing brace. */
+  private static final Pattern STRAY_COMMA = Pattern.compile(" *,(?!\\s*([\\w\"'.-]+:|}))");
+
   private final Map<String, Integer> lineByPath = new HashMap<>();
+  private final String yaml;
   private final Object root;
 
   /** Parses YAML text, and throws a {@link SettingException} if it is invalid. */
   YamlTree(String yaml) {
+    this.yaml = yaml;
     try (YAMLParser parser = YAML.createParser(yaml)) {
       root = parser.nextToken() == null ? Binder.NOT_SET : node("", parser);
       if (parser.nextToken() != null) {
@@ -117,9 +122,26 @@ final class YamlTree {
       String childPath = Binder.child(path, name);
       lineByPath.put(childPath, parser.currentTokenLocation().getLineNr());
       parser.nextToken();
-      section.put(name, node(childPath, parser));
+      Object value = node(childPath, parser);
+      if (value instanceof String text && isCutAtComma(text, parser)) {
+        throw new SettingException(
+            childPath,
+            "is cut off at a comma in line %d, because within braces a comma ends a YAML value; put the whole value in double quotes"
+                .formatted(lineByPath.get(childPath)));
+      }
+      section.put(name, value);
     }
     return section;
+  }
+
+  /** Returns whether the value just read is only the start of one such as {@code f(a, b)}. */
+  private boolean isCutAtComma(String value, YAMLParser parser) {
+    if (value.chars().filter(c -> c == '(').count()
+        <= value.chars().filter(c -> c == ')').count()) {
+      return false;
+    }
+    int end = yaml.offsetByCodePoints(0, (int) parser.currentLocation().getCharOffset());
+    return STRAY_COMMA.matcher(yaml).region(end, yaml.length()).lookingAt();
   }
 
   private List<Object> list(String path, YAMLParser parser) throws IOException {

@@ -168,6 +168,10 @@ class SettingsTest {
           },
           new String[] {"a merge", "a: &a {port: 1}\nsection: {<<: *a}", "section.<<: is a YAML"},
           new String[] {"deep nesting", "a: " + "[".repeat(100_000), "nesting"},
+          new String[] {
+            "a comma", "# 😀\na: {v: sum(if(ok, v, 0))}", "a.v: is cut off at a comma in line 2"
+          },
+          new String[] {"a parenthesis", "a: {v: x(y, w: z}", "is unknown"},
           new String[] {"two documents", "servers: k\n---\nservers: l", "second document"},
           new String[] {"not closed", "secrets: [s3cr3t", "is not valid YAML"},
           new String[] {

@@ -58,6 +58,13 @@ public final class AggregateMigrator {
    * @throws HooklineException if the file is invalid, or the rollup cannot be computed
    */
   public void applyRollup(String name, RollupFile file, Path path, List<TypedTable> tables) {
+    if (tables.stream()
+        .anyMatch(
+            table -> table.hasKey() && file.from().equals(table.name() + TypedTable.CURRENT))) {
+      throw HooklineException.error(
+          "from: %s is a current state, but a rollup counts the events of a typed table; to count objects, write a derived table (docs/read/typed-tables.md#derived-tables)"
+              .formatted(file.from()));
+    }
     TypedTable input =
         tables.stream()
             .filter(table -> table.name().equals(file.from()))

@@ -289,7 +289,12 @@ class RollupIT {
         .contains("`type`; the typed table has the columns org, event_id, event_type, ");
     assertThat(apply(FILE.replace("orders", "v_events")))
         .contains("from: must be one of the typed tables [orders]");
+    assertThat(apply("{from: orders, window: 1d, columns: {s: sumIf(cents, cents > 0)}}"))
+        .contains("revenue.yaml: columns.s: is cut off", "in double quotes");
     assertThat(read("cents")).containsExactly("3");
+    apply(FILE.replace("orders", "orders_current"));
+    assertThat(shop.apply(OrdersTable.FILE + "key: email"))
+        .contains("from: orders_current is a current state", "write a derived table");
   }
 
   @Test

@@ -366,6 +366,7 @@ class TypedTablesIT {
             "c.yaml: columns.org",
             "d.yaml: columns.currency.kept",
             "quote a value",
+            "e.yaml: columns.cents.type: is cut off at a comma",
             "f-g.yaml: the name",
             "h.yaml: key",
             "i.yaml: deletedBy",
