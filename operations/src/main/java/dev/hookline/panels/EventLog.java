@@ -3,6 +3,7 @@ package dev.hookline.panels;
 import static java.time.temporal.ChronoUnit.DAYS;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
@@ -20,14 +21,21 @@ public final class EventLog {
   private static final String LATEST_EVENTS =
       """
       SELECT formatDateTime(received_at, '%F %T', {tz:String}) AS received, source, event_type, action,
-        if(delivery_id = '', event_id, delivery_id) AS id, concat('event:', source, ':', event_id) AS id_link
+        leftUTF8(repo_name, 100) AS repository_or_ticket,
+        if(delivery_id = '', event_id, delivery_id) AS id, concat('event:', source, ':', event_id) AS id_link,
+        if(source = 'jira' AND startsWith(entity_id, 'issue:'), substring(entity_id, 7), '') AS ticket_id
       FROM (
-        SELECT received_at, source, event_type, leftUTF8(action, 100) AS action, event_id, delivery_id
+        SELECT received_at, source, event_type, leftUTF8(action, 100) AS action, event_id, delivery_id, repo_name, entity_id
         FROM internal_events_unmerged
         WHERE org = {org:String} AND received_at >= {since:DateTime64(3, 'UTC')}
           AND ({source:String} = '' OR source = {source:String}) AND ({type:String} = '' OR event_type = {type:String})
         ORDER BY received_at DESC LIMIT 1000)
       ORDER BY received_at DESC, event_id LIMIT 1 BY source, event_id LIMIT {limit:UInt32}
+      """;
+  private static final String TICKET_KEYS =
+      """
+      SELECT mapFromArrays(groupArray(toString(id)), groupArray(issue_key)) AS keys FROM issues FINAL
+      WHERE org = {org:String} AND source = 'jira' AND id IN {ids:Array(UInt64)} AND issue_key != ''
       """;
   private static final int MAX_LATEST_EVENTS = 100;
   private static final String PAYLOAD =
@@ -90,7 +98,30 @@ public final class EventLog {
         result = clickhouse.query(query.bind("since", since).bind("limit", MAX_LATEST_EVENTS));
       }
     }
+    showTicketKeys(result);
     return ResultTable.of(result, range, people);
+  }
+
+  /**
+   * Replaces the Jira project with the ticket's key where that is known, and drops the last column,
+   * {@code ticket_id}. A join would read all issues of the organisation, or the events twice.
+   */
+  private void showTicketKeys(JsonNode result) {
+    ((ArrayNode) result.path("meta")).remove(result.path("meta").size() - 1);
+    List<Long> ids =
+        result.findValues("ticket_id").stream().map(JsonNode::asLong).filter(id -> id > 0).toList();
+    if (!ids.isEmpty()) {
+      JsonNode keys =
+          clickhouse
+              .query(Sql.of(TICKET_KEYS).bind("org", org).bind("ids", ids))
+              .at("/data/0/keys");
+      for (JsonNode event : result.path("data")) {
+        JsonNode key = keys.get(event.path("ticket_id").asText());
+        if (key != null) {
+          ((ObjectNode) event).set("repository_or_ticket", key);
+        }
+      }
+    }
   }
 
   /**

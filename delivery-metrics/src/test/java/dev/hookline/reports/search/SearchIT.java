@@ -116,6 +116,18 @@ class SearchIT {
   }
 
   @Test
+  void theLatestEventsNameTheirRepositoryOrTicket() {
+    String column = "repository_or_ticket";
+    assertThat(latest("github", "push", column))
+        .isNotEmpty()
+        .allMatch(name -> name.startsWith("acme/"));
+    assertThat(latest("jira", "jira:issue_created", column))
+        .isNotEmpty()
+        .allMatch(key -> key.matches("[A-Z]+-\\d+"));
+    assertThat(latest("jira", "", "ticket_id")).isEmpty();
+  }
+
+  @Test
   void fewRowsAreReadAlsoFromPartsThatAreOlderThanTheIndexes() throws IOException {
     ClickHouseClient writer = database.writer();
     writer.text(
@@ -155,10 +167,14 @@ class SearchIT {
   }
 
   private static List<String> latest(String source, String type) {
+    return latest(source, type, "id");
+  }
+
+  private static List<String> latest(String source, String type, String column) {
     return new EventLog(analyst, "acme")
         .latest(TimeRange.of(Instant.EPOCH, Instant.now()), source, type, PeopleVisibility.HIDDEN)
         .toJson()
-        .findValuesAsText("id");
+        .findValuesAsText(column);
   }
 
   @Test
