@@ -1,5 +1,5 @@
 // Draws line and bar charts with ECharts. The colours come from style.css.
-import { capitalized, duration, element } from "./dom.js";
+import { duration, element, heading } from "./dom.js";
 
 const DARK = matchMedia("(prefers-color-scheme: dark)");
 const PHONE = matchMedia("(max-width: 580px)");
@@ -108,7 +108,7 @@ function tooltip(columns, row, isRunning) {
     "div",
     { class: "tooltip" },
     columns.flatMap((column, i) => [
-      element("span", {}, capitalized(column.label)),
+      element("span", {}, heading(column)),
       element("strong", {}, row[i].text, i === 0 && isRunning && ", so far"),
     ]),
   );
@@ -117,13 +117,13 @@ function tooltip(columns, row, isRunning) {
 /** Returns ECharts' series for all columns after the first. */
 function series(panel, { columns, rows }, divisor, running) {
   return columns.slice(1).flatMap((column, i) => {
-    const color = colour(column.name === "failed" ? "series-failed" : `series-${i % 4}`);
+    const color = colour(column.label === "failed" ? "series-failed" : `series-${i % 4}`);
     const point = ({ value }) => ({
       value: value === null ? null : value / divisor,
       column: i + 1,
     });
     const common = {
-      name: capitalized(column.label),
+      name: heading(column),
       color,
       data: rows.map((row) => point(row[i + 1])),
     };

@@ -1,5 +1,5 @@
 // Downloads a ResultTable of the API as CSV (RFC 4180) that is safe to open in a spreadsheet.
-import { capitalized, element } from "./dom.js";
+import { element, heading } from "./dom.js";
 import { plugin } from "./plugin.js";
 
 const UNITS = { SECONDS: "seconds", WORKING_SECONDS: "working seconds", SHARE: "share of 1" };
@@ -38,7 +38,9 @@ function csv(table) {
     (i) => !/(^|_)link$/.test(table.columns[i].name) && plugin.isInCsv(table.columns[i]),
   );
   const lines = [
-    kept.map((i) => capitalized(plugin.csvHeader(table.columns, i) ?? header(table, i))),
+    kept.map((i) =>
+      heading(table.columns[i], plugin.csvHeader(table.columns, i) ?? header(table, i)),
+    ),
     ...table.rows.map((row) => kept.map((i) => row[i].value)),
   ];
   return `\ufeff${lines.map((values) => `${values.map(field).join(",")}\r\n`).join("")}`;

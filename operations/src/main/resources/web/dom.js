@@ -67,6 +67,11 @@ export function capitalized(text) {
   return text.charAt(0).toUpperCase() + text.slice(1);
 }
 
+/** Returns a column's heading. A name in brackets marks a label that is data, which keeps its case. */
+export function heading({ name, label }, text = label) {
+  return name?.startsWith("[") ? text : capitalized(text);
+}
+
 /**
  * Returns the title of a page from its directory name, such as "Pipeline". A two-letter name is an
  * abbreviation, such as "CI".

@@ -1,5 +1,5 @@
 // Shows a ResultTable of the API.
-import { capitalized, element } from "./dom.js";
+import { element, heading } from "./dom.js";
 import { plugin } from "./plugin.js";
 import { objectLink } from "./url.js";
 
@@ -42,7 +42,7 @@ export function tableView(table, title, content = () => null) {
   }
 
   function headerView(i) {
-    const button = element("button", { type: "button" }, capitalized(columns[i].label));
+    const button = element("button", { type: "button" }, heading(columns[i]));
     button.addEventListener("click", () => {
       const direction = nextDirection(columns[i], button.parentElement.getAttribute("aria-sort"));
       orders.set(key, direction && { column: i, direction });

@@ -47,6 +47,14 @@ public record ResultTable(
     public static Column number(String name) {
       return new Column(name, name, ColumnUnit.NUMBER);
     }
+
+    /**
+     * Returns a numeric column whose label is the user's data, such as a currency. The brackets in
+     * its name tell the page to show the label as it is, and not to take "link" for a link column.
+     */
+    public static Column ofValue(String value) {
+      return new Column("[" + value + "]", value, ColumnUnit.NUMBER);
+    }
   }
 
   /**

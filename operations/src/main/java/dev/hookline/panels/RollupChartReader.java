@@ -159,8 +159,10 @@ final class RollupChartReader {
     List<ResultTable.Column> columns = new ArrayList<>();
     columns.add(new ResultTable.Column("period_start", unitName(rollup), null));
     for (Series group : series) {
-      String label = showsGroups(rollup) ? group.label() : "group " + columns.size();
-      columns.add(ResultTable.Column.number(rollup.groupBy().isEmpty() ? measure : label));
+      columns.add(
+          showsGroups(rollup)
+              ? ResultTable.Column.ofValue(rollup.groupBy().isEmpty() ? measure : group.label())
+              : ResultTable.Column.number("group " + columns.size()));
     }
     ChronoUnit unit = unit(rollup);
     DateTimeFormatter format =

@@ -79,6 +79,7 @@ class TableSummaryReaderIT {
     assertThat(chart.columns())
         .extracting(ResultTable.Column::label)
         .containsExactly("day", "NULL", "5");
+    assertThat(chart.columns().get(2)).isEqualTo(ResultTable.Column.ofValue("5"));
     assertThat(chart.rows().get(29)).extracting(Cell::text).containsExactly("1970-01-01", "2", "1");
     assertThat(summaries.read("acme", Set.of(), PeopleVisibility.HIDDEN).get(2).chart().columns())
         .extracting(ResultTable.Column::name)

@@ -62,6 +62,14 @@ abstract class TableChecks {
   }
 
   @Test
+  void aHeaderThatIsDataKeepsItsCase() throws IOException {
+    show("[['day'], ['[eur]', 'NUMBER', 'eur'], ['[link]', 'NUMBER', 'link']]", "[['1', 2, 3]]");
+
+    assertThat(browser.texts("#panel-test th")).containsExactly("Day", "eur", "link");
+    assertThat(download()).contains("\"Day\",\"eur\",\"link\"");
+  }
+
+  @Test
   void anEmptyTableIsOneLine() {
     show("[['name']]", "[]");
 
@@ -156,7 +164,10 @@ abstract class TableChecks {
     }
   }
 
-  /** Adds a table to the page. A column is [name, unit], and a cell is a value or [value, text]. */
+  /**
+   * Adds a table to the page. A column is [name, unit, label], and a cell is a value or [value,
+   * text].
+   */
   private void show(String columns, String rows) {
     console.openEmptyPage();
     browser.evaluate(
@@ -164,7 +175,7 @@ abstract class TableChecks {
         import("./metric-panel.js").then(({ metricPanelCard }) => document.querySelector("main").append(
           metricPanelCard({ name: "test", title: "Test", about: "A test.", chart: "table" }, { table: {
             notes: [],
-            columns: (%s).map(([name, unit]) => ({ name, unit, label: name.replace(/_seconds|.*_(?=counts|verdict)/, "").replace("_", " ") })),
+            columns: (%s).map(([name, unit, label]) => ({ name, unit, label: label ?? name.replace(/_seconds|.*_(?=counts|verdict)/, "").replace("_", " ") })),
             rows: (%s).map(row => row.map(cell =>
               Array.isArray(cell) ? { value: cell[0], text: cell[1] } : { value: cell, text: String(cell) })),
           } })))
