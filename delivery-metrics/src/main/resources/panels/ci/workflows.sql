@@ -1,7 +1,7 @@
 -- title: Workflows
 -- order: 440
 -- chart: table
--- about: The workflows with the most runs. A run has one attempt, and one more for each re-run. The success rate leaves out attempts that were cancelled or skipped. A failed attempt is flaky if a re-run passed. Unlike the tiles, the table has all runs, also scheduled and manual ones.
+-- about: The workflows with the most runs. A run has one attempt, and one more for each re-run. The shares leave out attempts that were cancelled or skipped. A failed attempt is flaky if a re-run passed. Unlike the success rate, which counts commits, the table counts the attempts of all runs, also scheduled and manual ones.
 -- explains: runs
 WITH countIf(conclusion IN ('success', 'failure', 'timed_out', 'startup_failure')) AS attempts,
     countIf(conclusion = 'success') AS successes
@@ -10,7 +10,7 @@ SELECT
     workflow,
     uniqExact(run_id) AS runs,
     countIf(conclusion IN ('failure', 'timed_out', 'startup_failure') AND attempt < passed_attempt) / nullIf(attempts, 0) AS flaky_attempts_share,
-    successes / nullIf(attempts, 0) AS success_rate_share,
+    successes / nullIf(attempts, 0) AS successful_attempts_share,
     concat(toString(successes), ' of ', toString(attempts), if(attempts = 1, ' attempt', ' attempts')) AS success_counts,
     quantileExactInclusiveIf(0.5)(run_seconds, conclusion = 'success') AS median_time_seconds,
     quantileExactInclusive(0.5)(queued_seconds) AS median_queue_time_seconds,
