@@ -22,9 +22,9 @@ import java.util.regex.Pattern;
  * </pre>
  *
  * <p>A view inherits no column comments from its table. So if the query is {@code [WITH …] SELECT *
- * [EXCEPT (…)] [REPLACE (…)] [, …] FROM table FINAL}, or a {@code UNION ALL} that starts with one,
- * the migrator copies the table's columns with their comments. The file lists only the columns that
- * the query adds.
+ * [EXCEPT (…)] [REPLACE (…)] [, …] FROM table FINAL [LEFT ANY JOIN …]}, or a {@code UNION ALL} that
+ * starts with one, the migrator copies the table's columns with their comments. The file lists only
+ * the columns that the query adds.
  *
  * @param name the name of the view, and of its file without {@code .sql}
  * @param clauses the text between the name and {@code AS}, such as the columns
@@ -50,7 +50,7 @@ public record View(
       Pattern.compile(
           "(?s)(?:WITH [^\n]+\n)?(?:SELECT \\* FROM \\(\\s+)?"
               + "SELECT\\s+\\*(?: EXCEPT \\(([\\w, ]+)\\))?(?: REPLACE \\([\\w ()]+\\))?(?:,.+)?"
-              + "\\sFROM \\$\\{database}\\.(\\w+) FINAL(?: WHERE [^\n]+\\s+UNION ALL\\s.+)?");
+              + "\\sFROM \\$\\{database}\\.(\\w+) FINAL(?: WHERE [^\n]+\\s+UNION ALL\\s.+|\nLEFT ANY JOIN\\s.+)?");
   private static final Pattern EXAMPLE = Pattern.compile("(?m)^-- Call it as (.+)");
   private static final Pattern SUMMARY = Pattern.compile("(?m)\\A-- (.+?)\\.(?: |$)");
   private static final Pattern COMMENT_LINE = Pattern.compile("(?m)^[ \t]*--.*\n?");

@@ -73,6 +73,7 @@ final class PullRequestRows {
         new PullRequestFact.Ids(latest.id(), keyOf(request), latest.url()),
         latest.number(),
         latest.title(),
+        latest.labels(),
         latest.authorId().isEmpty() ? null : latest.authorId(),
         author.columns(latest, commits),
         services,

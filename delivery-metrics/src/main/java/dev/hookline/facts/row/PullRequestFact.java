@@ -24,6 +24,7 @@ public record PullRequestFact(
     Ids ids,
     long number,
     String title,
+    List<String> labels,
     @Nullable String authorId,
     Authorship author,
     List<String> services,

@@ -38,4 +38,21 @@ class FormerLoginsIT {
             "shipper bot github:4",
             "zoe-q human Zoe");
   }
+
+  @Test
+  void anIssueHasTheNewestLoginOfItsAssignee() {
+    MigratedDatabase database = MigratedDatabase.empty(STACK.clickHouse());
+    database.run(
+        """
+        INSERT INTO accounts (org, source, account_id, login, version, key_login)
+        SELECT *, c4 FROM VALUES(('acme', 'github', '1', 'ada', 1), ('acme', 'github', '1', 'ada-l', 2),
+            ('acme', 'gitlab', '2', 'kim', 1), ('other', 'github', '2', 'zoe', 1))""");
+    database.run(
+        """
+        INSERT INTO fact_issues (org, source, row_id, id, assignee_id)
+        SELECT 'acme', 'github', c1, c1, c2 FROM VALUES((1, '1'), (2, '2'), (3, NULL))""");
+
+    assertThat(database.rows("SELECT assignee_login FROM v_issues ORDER BY id"))
+        .containsExactly("ada-l", "NULL", "NULL");
+  }
 }
