@@ -142,11 +142,13 @@ public final class TypedTableMigrator {
 
   /** Drops the view of a table that has no file in the folder, unless it may have one elsewhere. */
   public void hide(TypedTable table, TableFolder folder) {
-    if (table.name().equals("demo_orders") && table.source().equals("custom-demo-shop")) {
-      return; // The demo creates this table from a folder of its own.
+    Optional<String> file = views.file(table);
+    if ((table.name().equals("demo_orders") && table.source().equals("custom-demo-shop"))
+        || file.orElse("").endsWith("/demo-tables/demo_issues.yaml")) {
+      return; // The demo creates these tables from a folder of its own.
     }
     String view = views.qualified(table.name());
-    Optional<String> reason = views.file(table).flatMap(folder::reasonToKeep);
+    Optional<String> reason = file.flatMap(folder::reasonToKeep);
     if (reason.isPresent()) {
       report.accept("kept " + view + reason.get());
       return;

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class WorkItem {
 
   private static final List<String> PRIORITIES = List.of("Medium", "High", "Low");
+  private static final Map<String, String> LABELS = Map.of("Bug", "bug", "Story", "enhancement");
 
   private final WorkTopic topic;
   private final List<AcmeService> services;
@@ -77,13 +79,15 @@ final class WorkItem {
         services.size() > 1
             ? "libs/pricing/" + WorkTopic.slug(topic.part()) + ".ts"
             : service.profile.file(topic.part());
-    new CodeChange(service, author.isBot() ? author : owner(), branch, file)
-        .onReady(now -> changeIsReady(now, index))
+    CodeChange change = new CodeChange(service, author.isBot() ? author : owner(), branch, file);
+    change
+        .onReady(now -> changeIsReady(change, now, index))
         .onMerged(now -> changeIsMerged(now, index))
         .start(at, message);
   }
 
-  private void changeIsReady(Instant at, int index) {
+  private void changeIsReady(CodeChange change, Instant at, int index) {
+    change.pullRequest().labelSilently(LABELS.getOrDefault(topic.type(), "maintenance"));
     if (jiraIssue != null && isLastChange(index)) {
       jiraIssue.transition(owner(), at, JiraStatus.IN_REVIEW);
     }

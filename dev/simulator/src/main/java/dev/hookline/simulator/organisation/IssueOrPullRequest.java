@@ -77,6 +77,15 @@ public abstract sealed class IssueOrPullRequest permits SimulatedIssue, Simulate
     change(who, at, "labeled", "label", addLabel(label));
   }
 
+  /**
+   * Adds a label that shows from the next webhook on. It sends no webhook and takes no id, so all
+   * later webhooks keep their ids.
+   */
+  public void labelSilently(String label) {
+    labels.add(
+        Json.of("id", Integer.toUnsignedLong(label.hashCode()), "name", label, "color", "d73a4a"));
+  }
+
   /** Replaces the assignee. */
   public void assign(User who, Instant at, User to) {
     assignee = to.json();

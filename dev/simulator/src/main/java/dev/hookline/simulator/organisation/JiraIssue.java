@@ -1,8 +1,10 @@
 package dev.hookline.simulator.organisation;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -14,12 +16,18 @@ public final class JiraIssue {
 
   private static final String RESOLUTION_ID = "10000";
 
+  private static final List<Double> STORY_POINTS = List.of(1.0, 2.0, 3.0, 5.0, 8.0);
+  private static final Instant FIRST_SPRINT = Instant.parse("2024-01-01T00:00:00Z");
+  private static final Duration SPRINT = Duration.ofDays(14);
+
   private final SimulatedOrganisation organisation;
   private final long id;
   private final String key;
+  private final boolean isEpic;
   private final Json fields;
   private JiraStatus status = JiraStatus.TO_DO;
   private @Nullable User assignee;
+  private @Nullable Instant startedAt;
   private @Nullable Instant resolvedAt;
 
   /**
@@ -28,10 +36,16 @@ public final class JiraIssue {
    * @param fields the fields that never change
    */
   JiraIssue(
-      SimulatedOrganisation organisation, User reporter, Instant at, String key, Json fields) {
+      SimulatedOrganisation organisation,
+      User reporter,
+      Instant at,
+      String key,
+      boolean isEpic,
+      Json fields) {
     this.organisation = organisation;
     this.id = organisation.nextId();
     this.key = key;
+    this.isEpic = isEpic;
     this.fields = fields;
     send(reporter, at, "jira:issue_created", "issue_created", List.of());
   }
@@ -105,7 +119,46 @@ public final class JiraIssue {
   }
 
   private void update(User who, Instant at, String name, List<Json> items) {
+    if (startedAt == null && status != JiraStatus.TO_DO && !isEpic) {
+      startedAt = at;
+    }
     send(who, at, "jira:issue_updated", name, items);
+  }
+
+  /**
+   * Returns the sprints from the start of the work to its resolution, so an issue that is carried
+   * over has several. Returns null for an epic, and while the issue is in the backlog.
+   */
+  private @Nullable List<Json> sprints(Instant now) {
+    if (startedAt == null) {
+      return null;
+    }
+    List<Json> sprints = new ArrayList<>();
+    long last = sprintAt(resolvedAt == null ? now : resolvedAt);
+    for (long number = sprintAt(startedAt); number <= last; number++) {
+      Instant start = FIRST_SPRINT.plus(SPRINT.multipliedBy(number - 1));
+      sprints.add(
+          Json.of("id", number, "name", "Sprint " + number)
+              .put("state", number < sprintAt(now) ? "closed" : "active", "boardId", 1)
+              .put("startDate", sprintTime(start), "endDate", sprintTime(start.plus(SPRINT))));
+    }
+    return sprints;
+  }
+
+  private static long sprintAt(Instant at) {
+    return Duration.between(FIRST_SPRINT, at).dividedBy(SPRINT) + 1;
+  }
+
+  /** Unlike Jira's other times, those of a sprint are in UTC. */
+  private static String sprintTime(Instant wholeSecond) {
+    return wholeSecond.toString().replace("Z", ".000Z");
+  }
+
+  /** Returns the estimate, which an issue gets when it enters its first sprint. */
+  private @Nullable Double storyPoints() {
+    return startedAt == null
+        ? null
+        : STORY_POINTS.get(Math.floorMod(key.hashCode(), STORY_POINTS.size()));
   }
 
   private void send(User who, Instant at, String eventType, String name, List<Json> items) {
@@ -115,7 +168,8 @@ public final class JiraIssue {
             .with("updated", time(at), "status", status.json())
             .put("resolution", resolved ? Json.of("id", RESOLUTION_ID, "name", "Done") : null)
             .put("resolutiondate", resolved ? time(resolvedAt) : null)
-            .put("assignee", assignee == null ? null : assignee.jiraJson());
+            .put("assignee", assignee == null ? null : assignee.jiraJson())
+            .put("customfield_10016", storyPoints(), "customfield_10020", sprints(at));
     String self = "https://jira.example.com/rest/api/2/issue/" + id;
     Json body =
         Json.of("timestamp", at.toEpochMilli(), "webhookEvent", eventType)

@@ -57,6 +57,6 @@ public final class JiraProject {
       fields.put(
           "parent", Json.of("key", parent.key, "fields", Json.of("summary", parent.summary)));
     }
-    return new JiraIssue(organisation, reporter, at, issueKey, fields);
+    return new JiraIssue(organisation, reporter, at, issueKey, type.equals("Epic"), fields);
   }
 }

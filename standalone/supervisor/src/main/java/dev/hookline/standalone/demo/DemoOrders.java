@@ -113,8 +113,8 @@ public final class DemoOrders {
   }
 
   /**
-   * Creates the tables of the demo's shop, and returns whether that succeeded. Creates nothing if
-   * the installation contains events of a real organisation.
+   * Creates the demo's tables, and returns whether that succeeded. Creates nothing if the
+   * installation contains events of a real organisation.
    */
   static boolean createTables(Installation installation, Path folder, Consumer<String> report) {
     Optional<ClickHouseClient> client = installation.migrationClient();

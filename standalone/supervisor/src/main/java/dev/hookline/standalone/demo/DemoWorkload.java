@@ -59,12 +59,13 @@ public final class DemoWorkload implements Supplier<ScheduledDelivery> {
       """;
 
   /**
-   * Selects the ids of the simulated company's stored events. The ids of all its repositories and
-   * Jira projects lie in a fixed range around the monorepo's id.
+   * Selects the delivery ids of the simulated company's stored events. Jira's event ids would not
+   * do, because they are hashes of bodies that differ between releases. The ids of all the
+   * company's repositories and Jira projects lie in a fixed range around the monorepo's id.
    */
   private static final String STORED_IDS =
       """
-      SELECT event_id FROM v_events
+      SELECT delivery_id FROM v_events
       WHERE org = {org:String} AND repo_id BETWEEN {id:Int64} - 1000 AND {id:Int64} + 100000000
       """;
 
@@ -121,7 +122,7 @@ public final class DemoWorkload implements Supplier<ScheduledDelivery> {
     Sql storedIds = Sql.of(STORED_IDS).bind("org", Demo.ORG).bind("id", id);
     Set<String> stored = analyst.text(storedIds, "TSV").lines().collect(Collectors.toSet());
     return history.get().until(now).stream()
-        .filter(webhook -> !stored.contains(delivery(webhook).identity().eventId()))
+        .filter(webhook -> !stored.contains(webhook.deliveryId()))
         .toList();
   }
 
