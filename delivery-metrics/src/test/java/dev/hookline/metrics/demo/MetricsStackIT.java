@@ -114,6 +114,17 @@ class MetricsStackIT {
 
   @Test
   @Order(2)
+  void theTenQueriesRunOnTheDemo() throws IOException {
+    QueryPageChecks page = new QueryPageChecks(stack);
+
+    page.theFirstSixGiveTheNumbersOfThePage();
+    page.namesLabelsEventsAndPayloadsAreThere();
+    page.thePointsOfEachResolvedIssueCountOnce();
+    page.theReadmeHasOneOfTheTen();
+  }
+
+  @Test
+  @Order(3)
   void aFailedDeploymentSendsOneAlert() throws IOException {
     AlertScenario scenario = new MetricsDemo().alertScenario();
     String text = scenario.text() + " to production failed";
@@ -132,7 +143,7 @@ class MetricsStackIT {
   }
 
   @Test
-  @Order(3)
+  @Order(4)
   void aDeployedChangeGetsItsLeadTime() throws IOException {
     for (Webhook webhook : deployedChange()) {
       stack.deliver(webhook);
@@ -147,7 +158,7 @@ class MetricsStackIT {
   }
 
   @Test
-  @Order(4)
+  @Order(5)
   void anImportThatIsKilledAndRestartedHasEachEventOnce() {
     try (FakeHistoryServer api = new FakeHistoryServer(Instant.now())) {
       SimulatedOrganisation acme = new SimulatedOrganisation("acme", 97, api::apply);

@@ -11,8 +11,10 @@ import dev.hookline.provider.NormalizedEvent;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.tables.TableComparison;
+import dev.hookline.testsupport.docs.Checkout;
 import dev.hookline.testsupport.junit.ServersExtension;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -264,6 +266,45 @@ class BuiltInSendersIT {
     follow();
 
     assertThat(shop.run("SELECT sender_id FROM migrated_own.orders_current")).containsExactly("7");
+  }
+
+  @Test
+  void theGuidesTableForGitHubHasTheMilestones() throws IOException {
+    GITHUB.stream()
+        .filter(example -> example.eventType().equals("pull_request"))
+        .forEach(example -> store("github", example));
+
+    shop.apply(fileOfTheGuide("milestones"));
+
+    assertThat(shop.read("milestone")).contains("v1.0");
+    assertThat(shop.current("id")).contains("279147437").doesNotHaveDuplicates();
+    assertThat(shop.run("SELECT unfit FROM typed_orders WHERE unfit != ''")).isEmpty();
+  }
+
+  @Test
+  void theGuidesTableForJiraIsTheDemosAndHasPointsAndSprints() throws IOException {
+    String file = fileOfTheGuide("issues");
+    store("jira", jira("cloud_resolved"));
+    store(
+        "jira",
+        "jira:issue_updated",
+        """
+        {'timestamp': 1772449000000, 'issue': {'id': '20001', 'fields': {'customfield_10016': 0.5, 'customfield_10020': [
+          {'id': 1, 'name': 'A', 'state': 'closed', 'startDate': '2026-02-16T07:00:00.000Z'}, {'id': 2, 'name': 'B', 'state': 'future'}]}}}""");
+
+    shop.apply(file);
+
+    assertThat(shop.current("points, sprints, sprint_starts"))
+        .containsExactly("0.5 ['A','B'] ['2026-02-16 07:00:00',NULL]");
+    assertThat(shop.run("SELECT unfit FROM typed_orders WHERE unfit != ''")).isEmpty();
+    assertThat(Checkout.root().resolve("conf/demo-tables/demo_issues.yaml"))
+        .content()
+        .endsWith(file);
+  }
+
+  private static String fileOfTheGuide(String name) throws IOException {
+    String guide = Files.readString(Checkout.root().resolve("docs/read/typed-tables.md"));
+    return guide.split("# conf/tables/" + name + ".yaml\n", 2)[1].split("```", 2)[0];
   }
 
   @Test
