@@ -51,6 +51,11 @@ public record TableFolder(Path path, List<Path> entries) {
     return name;
   }
 
+  /** Returns whether the demo has created a table from this file, so that it stays unmentioned. */
+  public static boolean isOfDemo(String file) {
+    return file.contains("/demo-tables/demo_");
+  }
+
   /**
    * Says why a table stays although this folder lacks its file; empty if the user has deleted it.
    *

@@ -106,7 +106,7 @@ public final class AggregateMigrator {
   public void dropRollupsExcept(Set<String> names, TableFolder folder) {
     for (AggregateView view : AggregateCatalog.views(client)) {
       // The demo creates its rollup from a folder of its own.
-      boolean isOfDemo = view.file().endsWith("/demo-tables/demo_revenue.yaml");
+      boolean isOfDemo = TableFolder.isOfDemo(view.file());
       if (view.isRollup() && !names.contains(view.name()) && !isOfDemo) {
         Optional<String> reason = folder.reasonToKeep(view.file());
         if (reason.isEmpty()) {

@@ -143,9 +143,8 @@ public final class TypedTableMigrator {
   /** Drops the view of a table that has no file in the folder, unless it may have one elsewhere. */
   public void hide(TypedTable table, TableFolder folder) {
     Optional<String> file = views.file(table);
-    if ((table.name().equals("demo_orders") && table.source().equals("custom-demo-shop"))
-        || file.orElse("").endsWith("/demo-tables/demo_issues.yaml")) {
-      return; // The demo creates these tables from a folder of its own.
+    if (TableFolder.isOfDemo(file.orElse(""))) {
+      return;
     }
     String view = views.qualified(table.name());
     Optional<String> reason = file.flatMap(folder::reasonToKeep);
