@@ -3,7 +3,7 @@
 CREATE VIEW ${database}.v_issues
 (
     assignee_login Nullable(String) COMMENT 'newest login of its assignee, or in Jira the name; NULL if there is none, or no event has given it',
-    is_work        Bool COMMENT 'whether the figures of issues count it: it is no epic, no sub-task, and not resolved with a why_not'
+    is_work        Bool COMMENT 'whether it is no epic, no sub-task, and not resolved with a why_not; to count open issues as the page does, also require why_not IS NULL'
 ) AS
 SELECT * EXCEPT (scope, row_id, version, writer, is_deleted, account_org, account_source, account_id),
     toBool(NOT is_epic AND NOT is_subtask AND (resolved_at IS NULL OR why_not IS NULL)) AS is_work

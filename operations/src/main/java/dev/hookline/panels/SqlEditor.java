@@ -14,7 +14,7 @@ public final class SqlEditor {
 
   /** Matches the start of an optional filter, such as <code>AND ({team:String} = '' OR</code>. */
   private static final Pattern OPTIONAL_FILTER =
-      Pattern.compile("\\s+AND \\(\\{(\\w+):\\w+} = (?:''|(0))\\s+OR ");
+      Pattern.compile("\\s+AND \\((\\{(\\w+):\\w+} = (?:''|(0))\\s+OR )");
 
   private SqlEditor() {}
 
@@ -43,12 +43,12 @@ public final class SqlEditor {
     StringBuilder text = new StringBuilder(sql.text());
     Matcher filter = OPTIONAL_FILTER.matcher(text);
     for (int from = 0; filter.find(from); ) {
-      String unset = filter.group(2) == null ? "" : "0";
-      if (unset.equals(sql.parameters().get(filter.group(1)))) {
-        from = filter.start();
+      String unset = filter.group(3) == null ? "" : "0";
+      from = filter.start();
+      if (unset.equals(sql.parameters().get(filter.group(2)))) {
         text.delete(from, endOfParentheses(text, filter.end()));
       } else {
-        from = filter.end();
+        text.delete(filter.start(1), filter.end());
       }
     }
     // The title quotes the URL, in which a line break would otherwise start SQL of a link's author.

@@ -23,7 +23,7 @@ class SqlEditorTest {
             AND ({repo_id:UInt64} = 0 OR has([(1)], {repo_id:UInt64}))
             AND ({team:String} = '' OR team = {team:String})""";
     assertThat(SqlEditor.query("Title", Sql.of(text).bind("repo_id", 0).bind("team", "0")))
-        .isEqualTo("-- Title\nSELECT 1 WHERE true\n    AND ('0' = '' OR team = '0')");
+        .isEqualTo("-- Title\nSELECT 1 WHERE true\n    AND (team = '0')");
   }
 
   /** Anyone can write a link to the web page, and thereby choose the organisation's name. */

@@ -145,7 +145,7 @@ public record ExplanationResult(
                 Column.text("object"),
                 new Column(
                     "value",
-                    explanation.value().orElse(unit == ColumnUnit.SECONDS ? "time" : "number"),
+                    explanation.value().orElse(unit == ColumnUnit.SECONDS ? "time" : "count"),
                     unit),
                 Column.text("counted"),
                 Column.text("title"),

@@ -56,7 +56,10 @@ final class QueryPageChecks {
         WHERE id IN (SELECT id FROM v_issues WHERE source = 'jira' AND category = 'done')""";
     await("the story points")
         .untilAsserted(
-            () -> assertThat(sum(9, "points_done")).isPositive().isEqualTo(stack.number(points)));
+            () ->
+                assertThat(sum(9, "points_done"))
+                    .isPositive()
+                    .isEqualTo((double) stack.number(points)));
     assertThat(column(9, "sprint")).allMatch(name -> name.matches("Sprint \\d+"));
   }
 
