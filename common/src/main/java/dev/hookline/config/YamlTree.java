@@ -141,7 +141,8 @@ final class YamlTree {
       return false;
     }
     int end = yaml.offsetByCodePoints(0, (int) parser.currentLocation().getCharOffset());
-    return STRAY_COMMA.matcher(yaml).region(end, yaml.length()).lookingAt();
+    boolean isUnquoted = yaml.startsWith(value, end - value.length());
+    return isUnquoted && STRAY_COMMA.matcher(yaml).region(end, yaml.length()).lookingAt();
   }
 
   private List<Object> list(String path, YAMLParser parser) throws IOException {

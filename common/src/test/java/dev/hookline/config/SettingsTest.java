@@ -172,6 +172,7 @@ class SettingsTest {
             "a comma", "# 😀\na: {v: sum(if(ok, v, 0))}", "a.v: is cut off at a comma in line 2"
           },
           new String[] {"a parenthesis", "a: {v: x(y, w: z}", "is unknown"},
+          new String[] {"a quoted parenthesis", "a: {v: 'x(', my key: z}", "is unknown"},
           new String[] {"two documents", "servers: k\n---\nservers: l", "second document"},
           new String[] {"not closed", "secrets: [s3cr3t", "is not valid YAML"},
           new String[] {
