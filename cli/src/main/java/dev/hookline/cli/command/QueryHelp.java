@@ -85,7 +85,9 @@ final class QueryHelp {
     for (View view : View.all()) {
       if (!view.example().isEmpty()
           && ((code == UNKNOWN_QUERY_PARAMETER && has(statement, view.name()))
-              || (NO_COLUMNS.contains(code) && has(statement, view.name() + "(?!\\s*\\()")))) {
+              || (NO_COLUMNS.contains(code)
+                  && has(
+                      statement, "(?i:from|join)\\s+(\\w+\\.)?" + view.name() + "(?!\\s*\\()")))) {
         return view.name() + " has parameters. Call it as " + view.example();
       }
     }

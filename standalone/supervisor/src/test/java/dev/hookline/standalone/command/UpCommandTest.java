@@ -84,7 +84,8 @@ class UpCommandTest {
     assertThat(run.exitCode()).isZero();
     assertThat(run.out())
         .contains("http://127.0.0.1:8080", "hookline query", "redis      not installed")
-        .doesNotContain("password");
+        .contains("/play?user=hookline_analyst&")
+        .doesNotContain("passwords/console");
   }
 
   @Test

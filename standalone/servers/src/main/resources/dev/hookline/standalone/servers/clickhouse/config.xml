@@ -32,9 +32,10 @@
       <url>/play</url>
       <handler>
         <type>play</type>
-        <!-- A link can set the editor's server, which would then be sent the password that the user types. -->
+        <!-- A link can set the editor's server, which would be sent the password, or to a javascript: URL, which the editor
+             would run. The hash is that of the editor's script, and AccessIT prints the new one after an upgrade. -->
         <http_response_headers>
-          <Content-Security-Policy>connect-src 'self'; frame-src 'none'; frame-ancestors 'none'</Content-Security-Policy>
+          <Content-Security-Policy>default-src 'none'; connect-src 'self'; script-src 'wasm-unsafe-eval' 'sha256-sH9F5Kz+9aXa2LgtxqO+6dDca3ms7epzhlD/6F05wH0='; style-src 'unsafe-inline'; img-src data: blob:; frame-ancestors 'none'</Content-Security-Policy>
         </http_response_headers>
       </handler>
     </rule>

@@ -10,10 +10,17 @@ import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.net.URI;
+import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Base64;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -309,13 +316,29 @@ class AccessIT {
   void servesTheSqlEditorAndItsOwnQueries() throws IOException {
     String host = " HTTP/1.1\r\nHost: localhost";
     assertThat(analyst.exchange("GET /play" + host + "\r\nSec-Fetch-Site: cross-site", ""))
-        .startsWith("HTTP/1.1 200")
-        .contains("Content-Security-Policy: connect-src 'self'");
+        .startsWith("HTTP/1.1 200");
     String query =
         "GET /?query=SELECT+1" + host + "\r\nOrigin: http://localhost\r\nSec-Fetch-Site: ";
     assertThat(analyst.exchange(query + "same-origin", "")).startsWith("HTTP/1.1 200");
     assertThat(analyst.exchange(query + "same-site", "")).startsWith("HTTP/1.1 403");
     assertThat(analyst.exchange(query + "cross-site", "")).startsWith("HTTP/1.1 403");
+  }
+
+  @Test
+  void theSqlEditorRunsOnlyItsOwnScriptAndReachesNoOtherServer() throws NoSuchAlgorithmException {
+    HttpResponse<String> page =
+        RawHttp.send(HttpRequest.newBuilder(URI.create(server.httpUrl() + "/play")));
+    byte[] script =
+        page.body()
+            .replaceFirst("(?s).*?<script[^>]*>(.*?)</script>.*", "$1")
+            .getBytes(StandardCharsets.UTF_8);
+    String hash =
+        Base64.getEncoder().encodeToString(MessageDigest.getInstance("SHA-256").digest(script));
+    assertThat(page.headers().firstValue("Content-Security-Policy").orElseThrow())
+        .startsWith(
+            "default-src 'none'; connect-src 'self'; script-src 'wasm-unsafe-eval' 'sha256-"
+                + hash
+                + "';");
   }
 
   @Test
