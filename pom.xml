@@ -42,7 +42,7 @@
 
   <properties>
     <!-- Hookline's version. It is written nowhere else. -->
-    <revision>0.6.0</revision>
+    <revision>0.7.0</revision>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
@@ -78,7 +78,7 @@
     <jna.version>5.19.1</jna.version>
     <log4j.version>2.26.1</log4j.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <uuid.generator.version>5.2.0</uuid.generator.version>
+    <uuid.generator.version>5.2.1</uuid.generator.version>
     <caffeine.version>3.3.1</caffeine.version>
     <!-- only for circuit breakers; it has no dependencies -->
     <failsafe.version>3.3.2</failsafe.version>
