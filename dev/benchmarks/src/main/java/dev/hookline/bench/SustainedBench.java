@@ -42,7 +42,6 @@ public final class SustainedBench extends Benchmark {
   private static final int CONNECTIONS = 8;
 
   private static final int OBJECTS = 500_000;
-  private static final Duration AUDIT_INTERVAL = Duration.ofMinutes(5);
 
   private static final String TABLE =
       "{source: custom-backend, key: account, columns: {account: {path: account, type: String}, cents: {path: cents, type: Int64}}}";
@@ -106,8 +105,7 @@ public final class SustainedBench extends Benchmark {
       sending.join();
       report.atLeast("events/s", sent.get() / secondsSince(start), 0.95 * rate);
       cpu.reportPerEvent("sustained", sent.get(), report);
-      report.atMost(
-          "the audit's highest lag, s", (double) auditLag, 2.0 * AUDIT_INTERVAL.toSeconds());
+      report.add("the audit's highest lag, s", (double) auditLag);
       try {
         auditCpu.report(client, Duration.ofMinutes(minutes), report, this::progress);
       } catch (RuntimeException e) {

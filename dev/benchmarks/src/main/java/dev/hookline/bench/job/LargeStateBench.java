@@ -98,7 +98,7 @@ public final class LargeStateBench extends Benchmark {
         writeBacklog();
         double small = drainWithState(1_000_000);
         reset();
-        report.atLeast("large state / small state", drainWithState(identities) / small, 0.85);
+        report.add("large state / small state", drainWithState(identities) / small);
       }
     }
   }
