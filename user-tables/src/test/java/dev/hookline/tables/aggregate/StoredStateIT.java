@@ -2,6 +2,7 @@ package dev.hookline.tables.aggregate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hookline.clients.clickhouse.Literals;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.standalone.servers.ServerType;
@@ -130,6 +131,28 @@ class StoredStateIT {
     assertState("NULL []");
     assertThat(wrongValues()).isEmpty();
     assertThat(shop.apply(file)).doesNotContain("changed");
+  }
+
+  @Test
+  void aStateOfTheLastReleaseIsBuiltAgainOnce() throws IOException {
+    store("1", "set", 1, "'plan': 'free'");
+    follow(FILE);
+    Aggregate current = AggregateCatalog.list(shop.writer()).get(0);
+    Aggregate old = new Aggregate(current.name(), current.input(), null, 0);
+    String view = shop.writer().text("SHOW CREATE migrated_own.orders_current", "TSVRaw");
+    shop.run("RENAME TABLE %s TO %s".formatted(current.storedName(), old.storedName()));
+    shop.run(
+        "ALTER TABLE %s MODIFY COMMENT %s".formatted(old.storedName(), Literals.of(old.toJson())));
+    shop.run(
+        view.replace("CREATE", "CREATE OR REPLACE")
+            .replace(current.storedName(), old.storedName()));
+    store("2", "set", 2, "'plan': 'pro'");
+    shop.fill();
+
+    assertThat(shop.apply(FILE)).contains("rebuilt migrated_own.orders_current");
+
+    assertThat(shop.current("plan")).containsExactly("pro");
+    assertThat(shop.apply(FILE)).doesNotContain("rebuilt");
   }
 
   private List<String> wrongValues() {
