@@ -23,7 +23,7 @@ public record Schema(String name, List<Migration> migrations, List<View> views) 
   public static final String LOG = "schema_migrations";
 
   /** The release that an older database or backup must be upgraded to first. */
-  public static final String OLDEST_RELEASE = "0.5.0 (commit f304bc79)";
+  public static final String OLDEST_RELEASE = "0.6.0 (commit 5cc84079b)";
 
   /**
    * The first version of the pipeline's baseline, which replaces the older migrations. The
@@ -31,8 +31,8 @@ public record Schema(String name, List<Migration> migrations, List<View> views) 
    */
   public static final int BASELINE = 101;
 
-  /** The last migration that {@link #OLDEST_RELEASE} applies on every server. */
-  private static final int LAST_VERSION_OF_OLDEST_RELEASE = 108;
+  /** The first migration that {@link #OLDEST_RELEASE} added. It runs on every server. */
+  private static final int FIRST_VERSION_OF_OLDEST_RELEASE = 110;
 
   private static final Pattern TABLE = Pattern.compile("CREATE TABLE IF NOT EXISTS \\S+\\.(\\w+)");
 
@@ -61,10 +61,15 @@ public record Schema(String name, List<Migration> migrations, List<View> views) 
         views.list().stream().map(file -> View.of(file, views.read(file))).toList());
   }
 
-  /** Returns whether the versions in a {@link #LOG} end before {@link #OLDEST_RELEASE}. */
-  public static boolean isTooOld(Collection<Integer> versions) {
-    return versions.stream().anyMatch(version -> version < BASELINE)
-        && !versions.contains(LAST_VERSION_OF_OLDEST_RELEASE);
+  /**
+   * Returns whether the versions in a {@link #LOG} end before {@link #OLDEST_RELEASE}.
+   *
+   * @param wasInUse false if the first migration of a new database may have been interrupted, which
+   *     leaves the same versions as an older release
+   */
+  public static boolean isTooOld(Collection<Integer> versions, boolean wasInUse) {
+    return versions.stream().anyMatch(version -> wasInUse || version < BASELINE)
+        && versions.stream().allMatch(version -> version < FIRST_VERSION_OF_OLDEST_RELEASE);
   }
 
   /** Returns the table that records the applied migrations. */

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Upgrades the database of 0.5.0 with the pipeline's schema alone. The tests are steps of that. */
+/** Upgrades the database of 0.6.0 with the pipeline's schema alone. The tests are steps of that. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class SchemaUpgradeIT {
 
@@ -39,16 +39,18 @@ class SchemaUpgradeIT {
   @Test
   @Order(1)
   void anOlderDatabaseIsRefusedBeforeAnyChange() {
-    // 0.4.0 has applied the migrations up to V043.
+    // 0.5.0 has applied the migrations up to V109.
     rows("CREATE DATABASE older");
     rows("CREATE TABLE older.schema_migrations AS schema_migrations");
-    rows("INSERT INTO older.schema_migrations (version) SELECT number + 1 FROM numbers(43)");
+    rows("INSERT INTO older.schema_migrations SELECT * FROM schema_migrations WHERE version < 110");
+    rows("CREATE VIEW older.v_events AS SELECT 1");
 
     assertThatThrownBy(() -> released.migrate("older", PIPELINE))
         .isInstanceOf(MigrationException.class)
-        .hasMessageContainingAll("Nothing was changed", "Upgrade to 0.5.0 (commit f304bc79) first");
-    assertThat(released.definitions("older")).containsOnlyKeys("schema_migrations");
-    assertThat(rows("SELECT max(version) FROM older.schema_migrations")).containsExactly("43");
+        .hasMessageContainingAll(
+            "Nothing was changed", "Upgrade to 0.6.0 (commit 5cc84079b) first");
+    assertThat(released.definitions("older")).containsOnlyKeys("schema_migrations", "v_events");
+    assertThat(rows("SELECT max(version) < 110 FROM older.schema_migrations")).containsExactly("1");
   }
 
   @Test
@@ -60,7 +62,12 @@ class SchemaUpgradeIT {
     List<String> eventsBefore = rows(events);
     // An installation that began before the baseline still has those versions in its log.
     rows("INSERT INTO schema_migrations (version) SELECT number + 1 FROM numbers(43)");
-    assertThat(released.migrate("created", PIPELINE).isNewDatabase()).isTrue();
+    // A new database is completed, although its first run has left the log of an older release.
+    List<Migration> first =
+        Schema.pipeline().migrations().stream().filter(file -> file.version() < 110).toList();
+    List<Schema> interrupted = List.of(new Schema(Schema.PIPELINE, first, List.of()));
+    assertThat(released.migrate("created", interrupted).isNewDatabase()).isTrue();
+    released.migrate("created", PIPELINE);
     Map<String, String> created = released.definitions("created");
     others.keySet().removeAll(created.keySet());
 
@@ -71,8 +78,6 @@ class SchemaUpgradeIT {
     assertThat(others).as("the tables and views of the release's application").isNotEmpty();
     assertThat(upgraded).containsAllEntriesOf(others).hasSize(created.size() + others.size());
     assertThat(rows(events)).isEqualTo(eventsBefore);
-    assertThat(rows("SELECT uniqExact(event_key) FROM event_keys"))
-        .isEqualTo(rows("SELECT count() FROM normalized_events FINAL"));
     assertThat(released.migrate(ReleasedDatabase.NAME, PIPELINE))
         .isEqualTo(
             new MigrationReport(

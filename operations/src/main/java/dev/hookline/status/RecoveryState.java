@@ -1,7 +1,6 @@
 package dev.hookline.status;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
-import dev.hookline.clients.clickhouse.ClickHouseException;
 import dev.hookline.clients.clickhouse.Sql;
 import java.util.Optional;
 
@@ -30,17 +29,10 @@ public enum RecoveryState {
 
   /** Reads the stored state. The client may be that of the read-only analyst user. */
   public static RecoveryState read(ClickHouseClient clickHouse) {
-    try {
-      return clickHouse.strings(NEWEST).stream()
-          .map(RecoveryState::valueOf)
-          .findAny()
-          .orElse(RECOVERED);
-    } catch (ClickHouseException e) {
-      if (e.code() == ClickHouseException.UNKNOWN_TABLE) {
-        return RECOVERED; // The stack still runs an earlier release.
-      }
-      throw e;
-    }
+    return clickHouse.strings(NEWEST).stream()
+        .map(RecoveryState::valueOf)
+        .findAny()
+        .orElse(RECOVERED);
   }
 
   /** Stores this value as the current state. */

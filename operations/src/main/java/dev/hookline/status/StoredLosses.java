@@ -1,7 +1,6 @@
 package dev.hookline.status;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
-import dev.hookline.clients.clickhouse.ClickHouseException;
 import dev.hookline.clients.clickhouse.Sql;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,14 +44,7 @@ public record StoredLosses(
    * user.
    */
   public static StoredLosses read(ClickHouseClient clickHouse) {
-    try {
-      return clickHouse.one(Sql.of(LOSSES), StoredLosses.class);
-    } catch (ClickHouseException e) {
-      if (e.code() == ClickHouseException.UNKNOWN_TABLE) {
-        return NONE; // The stack still runs an earlier release.
-      }
-      throw e;
-    }
+    return clickHouse.one(Sql.of(LOSSES), StoredLosses.class);
   }
 
   /** Returns whether any loss is neither repaired nor accepted. */

@@ -337,13 +337,6 @@ class UserTableMigratorIT {
       apply();
       assertThat(read("ibans")).isEqualTo("7");
       assertThat(warnings()).isEmpty();
-
-      // A view of 0.5.0, whose upgrade must not depend on the file.
-      run(
-          Password.MIGRATION,
-          "CREATE OR REPLACE VIEW hookline_own.sales SQL SECURITY INVOKER AS (SELECT org FROM hookline.typed_sales) COMMENT 'Typed table of Hookline, revision 1'");
-      apply(folder.resolve("missing"));
-      assertThat(read("sales")).endsWith("\t7\t7");
     } finally {
       run(Password.WRITER, "DROP TABLE typed_sales SYNC");
     }

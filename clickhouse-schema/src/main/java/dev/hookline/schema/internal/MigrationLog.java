@@ -32,11 +32,14 @@ public final class MigrationLog {
    * @throws MigrationException if the database is too old or too new, or does not match the files
    */
   public List<Integer> validVersions() {
+    // Views are created after the last migration. Another process may be migrating, so the log is
+    // read second.
+    boolean wasInUse = engine(client, "v_events").isPresent();
     List<Entry> entries = read();
     List<Integer> versions = entries.stream().map(Entry::version).toList();
     if (!schema.name().equals(Schema.PIPELINE)) {
       validate(entries);
-    } else if (Schema.isTooOld(versions)) {
+    } else if (Schema.isTooOld(versions, wasInUse)) {
       throw new MigrationException(
           ("the database %s is too old for this release. Nothing was changed. Upgrade to %s first:"
                   + " see docs/operate/upgrade.md")

@@ -42,10 +42,7 @@ public final class BackupService {
   /** The table that lists the backups that were made from this database or restored into it. */
   static final String STARTED = "started_backups";
 
-  /**
-   * The table that lists the backups during which {@link #missingData} found no loss. Release 0.5.0
-   * does not have this table.
-   */
+  /** The table that lists the backups during which {@link #missingData} found no loss. */
   private static final String INTACT = "intact_backups";
 
   private static final Pattern MARKER =
@@ -245,7 +242,7 @@ public final class BackupService {
     String name = nextName();
     Backup backup = chooseChain(name, newest, tables);
     // Checks before and after, because data that is repaired meanwhile may miss the backup.
-    boolean wasIntact = tables.contains(MergeTreeTable.quote(INTACT)) && missingData().isEmpty();
+    boolean wasIntact = missingData().isEmpty();
     writer.insert(STARTED, "TSV", name.getBytes(UTF_8));
     String sql =
         "BACKUP TABLE %s TO %s, id = %s"
@@ -271,10 +268,6 @@ public final class BackupService {
           ? Optional.of(losses.message())
           : new UserTables(writer).findLostRows().stream().findFirst();
     } catch (ClickHouseException e) {
-      if (e.code() == ClickHouseException.UNKNOWN_TABLE
-          && !MergeTreeTable.all(writer).containsKey(INTACT)) {
-        return Optional.empty();
-      }
       // A damaged part must not prevent the backup of all other parts.
       return Optional.of("The search for vanished events failed: " + e.getMessage());
     }

@@ -413,7 +413,7 @@ class BackupIT {
     Backup oldest = backups.create(true);
     run(
         "CREATE TABLE log_copy ENGINE = Memory AS SELECT * FROM schema_migrations WHERE version > 43");
-    run("ALTER TABLE schema_migrations DELETE WHERE version > 43 SETTINGS mutations_sync = 2");
+    run("ALTER TABLE schema_migrations DELETE WHERE version > 109 SETTINGS mutations_sync = 2");
     Backup older = backups.create(true);
     run("TRUNCATE TABLE schema_migrations");
     run("INSERT INTO schema_migrations SELECT * FROM log_copy");
@@ -421,7 +421,7 @@ class BackupIT {
     deleteEvents();
 
     assertThatThrownBy(() -> backups.requireRestorable(older))
-        .hasMessageContaining("restore it with 0.5.0 (commit f304bc79)");
+        .hasMessageContaining("restore it with 0.6.0 (commit 5cc84079b)");
     assertThatThrownBy(() -> backups.restore(older, step -> {})).hasMessageContaining("too old");
     assertThat(run("SELECT count() FROM normalized_events")).isEqualTo("0");
     assertThat(run("SHOW TABLES LIKE 'restore%'")).isEmpty();

@@ -92,9 +92,8 @@ public final class TypedTableMigrator {
     this.views = new TypedViewInstaller(client, this::execute);
   }
 
-  /** Upgrades the tables and views of earlier releases, with or without a file. */
+  /** Upgrades the tables of earlier releases, with or without a file. */
   public void upgrade() {
-    List<String> oldViews = views.createdWith("SQL SECURITY INVOKER");
     for (TypedTable old : TypedTables.list(client)) {
       List<String> columns = TypedTables.storedColumns(client, old);
       if (!columns.containsAll(TypedRowWriter.LATER_COLUMNS) || !columns.contains("unfit")) {
@@ -102,9 +101,6 @@ public final class TypedTableMigrator {
       }
       if (!definition(old).contains("INDEX by_time ")) {
         execute(REPLACE_TIME_INDEXES.formatted(stored(old), BY_RECEIPT, BY_TIME));
-      }
-      if (oldViews.contains(old.name())) {
-        views.install(old, "");
       }
     }
   }

@@ -25,11 +25,6 @@ public final class TypedViewInstaller {
 
   private static final String FILE = ", file ";
 
-  private static final String VIEWS_WITH_CLAUSE =
-      """
-      SELECT name FROM system.tables WHERE database = currentDatabase() || '_own'
-          AND startsWith(comment, {comment:String}) AND position(create_table_query, {clause:String}) > 0""";
-
   private final ClickHouseClient client;
   private final Consumer<String> ddl;
 
@@ -54,12 +49,6 @@ public final class TypedViewInstaller {
     String names =
         "SELECT name FROM system.tables WHERE database = currentDatabase() || '_own' AND startsWith(comment, {comment:String})";
     return client.strings(Sql.of(names).bind("comment", VIEW_COMMENT));
-  }
-
-  /** Returns the names of the tables whose view was created with this clause. */
-  List<String> createdWith(String clause) {
-    return client.strings(
-        Sql.of(VIEWS_WITH_CLAUSE).bind("comment", VIEW_COMMENT).bind("clause", clause));
   }
 
   /** Fails if another table has the name of one of the views. */
