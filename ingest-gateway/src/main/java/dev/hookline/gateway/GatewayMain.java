@@ -30,7 +30,8 @@ public final class GatewayMain {
     Runtime.getRuntime().addShutdownHook(new Thread(gateway::close, "drain"));
   }
 
-  static GatewayConfig load(Path file, Map<String, String> environment) {
+  /** Loads the settings file, and adds the connections that the environment points to. */
+  public static GatewayConfig load(Path file, Map<String, String> environment) {
     GatewayConfig config = Settings.load(file, GatewayConfig.class, environment);
     return ConnectionStore.of(environment).map(config::withConnections).orElse(config);
   }

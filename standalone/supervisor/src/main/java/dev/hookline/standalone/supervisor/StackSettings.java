@@ -11,6 +11,7 @@ import dev.hookline.config.Settings;
 import dev.hookline.config.StackCredentials;
 import dev.hookline.console.ConsoleConfig;
 import dev.hookline.gateway.GatewayConfig;
+import dev.hookline.gateway.GatewayMain;
 import dev.hookline.standalone.servers.DataDirectory;
 import dev.hookline.standalone.servers.Password;
 import dev.hookline.standalone.servers.postgres.PostgresServer;
@@ -204,7 +205,7 @@ public final class StackSettings {
     Map<String, String> environment = new HashMap<>(context.environment());
     environment.putAll(environment());
     try {
-      GatewayConfig config = Settings.load(gatewayConfig, GatewayConfig.class, environment);
+      GatewayConfig config = GatewayMain.load(gatewayConfig, environment);
       if (!config.kafka().bootstrapServers().equals(address("kafka"))) {
         throw new SettingException(
             "kafka.bootstrapServers",

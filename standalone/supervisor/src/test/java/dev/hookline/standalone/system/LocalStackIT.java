@@ -168,6 +168,16 @@ class LocalStackIT {
         sql 'DROP VIEW hookline_own.hidden_sum'""");
   }
 
+  private static void anInvalidConnectionStopsUpBeforeAnythingIsStartedOrMigrated()
+      throws IOException {
+    Path file = stack.home.resolve("connections/acme.custom-old.yaml");
+    Files.writeString(file, "description: {redact: ip|email}");
+    CommandRun refused = stack.run("up");
+    Files.delete(file);
+    assertThat(refused.exitCode()).isEqualTo(2);
+    assertThat(refused.err()).contains("acme.custom-old.yaml", "redact").doesNotContain("starting");
+  }
+
   private static void restart() throws IOException {
     JsonNode endpoints = stack.succeed("up", "--json").json().path("endpoints");
     String identities = "SELECT org, source, event_id FROM v_events";
@@ -176,6 +186,7 @@ class LocalStackIT {
 
     assertThat(stack.succeed("down", "--json").json().path("stopped")).hasSize(processes.size());
     assertThat(processes).noneMatch(ProcessHandle::isAlive);
+    anInvalidConnectionStopsUpBeforeAnythingIsStartedOrMigrated();
 
     assertThat(stack.succeed("up", "--detach", "--json").json().path("endpoints"))
         .isEqualTo(endpoints);
