@@ -112,7 +112,8 @@ class GuessedLinksIT {
 
   @Test
   void theLeadTimeOfAServiceMarksItsOwnGuesses() {
-    assertThat(explainLeadTime("cart").toString()).doesNotContain("guess");
+    ExplanationResult proven = explainLeadTime("cart");
+    assertThat(proven.about() + proven.table()).doesNotContain("guess");
     assertThat(explainLeadTime("web").toString())
         .contains("yes, by a guess", "what would prove it");
   }

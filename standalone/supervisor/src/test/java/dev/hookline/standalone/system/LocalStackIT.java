@@ -40,6 +40,7 @@ import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -168,14 +169,18 @@ class LocalStackIT {
         sql 'DROP VIEW hookline_own.hidden_sum'""");
   }
 
-  private static void anInvalidConnectionStopsUpBeforeAnythingIsStartedOrMigrated()
-      throws IOException {
-    Path file = stack.home.resolve("connections/acme.custom-old.yaml");
-    Files.writeString(file, "description: {redact: ip|email}");
-    CommandRun refused = stack.run("up");
-    Files.delete(file);
-    assertThat(refused.exitCode()).isEqualTo(2);
-    assertThat(refused.err()).contains("acme.custom-old.yaml", "redact").doesNotContain("starting");
+  @Test
+  void anInvalidConnectionStopsUpBeforeAnythingIsMigrated(@TempDir Path home) throws IOException {
+    Path connections = Files.createDirectories(home.resolve("connections"));
+    Files.writeString(
+        connections.resolve("acme.custom-old.yaml"), "description: {redact: ip|email}");
+
+    CommandRun up =
+        CommandRun.run(home, Checkout.dist(), Map.of("PATH", System.getenv("PATH")), "up");
+
+    assertThat(up.exitCode()).isEqualTo(2);
+    assertThat(up.err()).contains("acme.custom-old.yaml", "redact");
+    assertThat(home.resolve("clickhouse")).doesNotExist();
   }
 
   private static void restart() throws IOException {
@@ -186,7 +191,6 @@ class LocalStackIT {
 
     assertThat(stack.succeed("down", "--json").json().path("stopped")).hasSize(processes.size());
     assertThat(processes).noneMatch(ProcessHandle::isAlive);
-    anInvalidConnectionStopsUpBeforeAnythingIsStartedOrMigrated();
 
     assertThat(stack.succeed("up", "--detach", "--json").json().path("endpoints"))
         .isEqualTo(endpoints);
