@@ -156,7 +156,6 @@ public final class EventLoader {
     NormalizedEvent.Receipt receipt = event.receipt();
     Map<String, Long> contributions = new LinkedHashMap<>();
     event.credit().contributions().forEach((metric, n) -> contributions.put(metric.column(), n));
-    byte[] body = event.payload().body();
     Map<String, Object> row = new LinkedHashMap<>();
     row.put("org", event.identity().org());
     row.put("source", event.identity().source());
@@ -180,7 +179,7 @@ public final class EventLoader {
     row.put("person_login", event.credit().personLogin());
     row.put("contributions", contributions);
     row.put("import_keys", event.importKeys());
-    row.put("payload", body == null ? null : payload(event.payload()));
+    row.put("payload", payload(event.payload()));
     row.put("payload_size", event.payload().size());
     row.put("version", Long.MAX_VALUE - receipt.receivedAt().toEpochMilli() + 1);
     return row;

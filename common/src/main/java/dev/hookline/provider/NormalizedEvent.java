@@ -2,6 +2,8 @@ package dev.hookline.provider;
 
 import dev.hookline.contract.ContentType;
 import dev.hookline.contract.EventIdentity;
+import dev.hookline.contract.MalformedBodyException;
+import dev.hookline.contract.Topics;
 import dev.hookline.model.ModelObject;
 import dev.hookline.provider.json.Text;
 import java.time.Instant;
@@ -109,43 +111,64 @@ public record NormalizedEvent(
   /**
    * The event's request body. The arrays are shared, not copied.
    *
-   * @param body the bytes as received; null if the body is larger than {@link #MAX_STORED_BYTES}
-   * @param json the {@code payload} column: the body's JSON as valid UTF-8, or null if the body is
-   *     null. It is usually the same array as the body.
-   * @param size the size of the received body, in bytes
+   * @param body the bytes as received
+   * @param json the {@code payload} column: the body's JSON as valid UTF-8. It is usually the same
+   *     array as the body.
    */
-  public record Payload(byte[] body, byte[] json, ContentType contentType, long size) {
-    /** The maximum size of a stored body: 1 MiB. */
-    public static final int MAX_STORED_BYTES = 1024 * 1024;
+  public record Payload(byte[] body, byte[] json, ContentType contentType) {
+    /** No body is too large to store. */
+    public static final int MAX_STORED_BYTES = Integer.MAX_VALUE;
+
+    /** The maximum size of {@link #json}. Only invalid UTF-8 makes it larger than the body. */
+    public static final int MAX_JSON_BYTES = Topics.MAX_RECORD_BYTES;
 
     /**
-     * Creates a payload. Drops the body if it is too large to store.
+     * Returns the size of the copy that {@link #of} makes of some JSON, or 0 if it needs none.
+     *
+     * @throws MalformedBodyException if the copy would exceed {@link #MAX_JSON_BYTES}
+     */
+    public static int sizeOfCopy(byte[] json) throws MalformedBodyException {
+      int size = Text.isClean(json) ? 0 : Text.cleanSize(json);
+      if (size > MAX_JSON_BYTES) {
+        throw new MalformedBodyException(
+            "with its invalid UTF-8 replaced, the JSON has %d bytes, and the limit is %d MiB; send valid UTF-8"
+                .formatted(size, MAX_JSON_BYTES >> 20));
+      }
+      return size;
+    }
+
+    /**
+     * Creates a payload.
      *
      * @param json the body itself, or the decoded {@code payload} field of a form
+     * @throws MalformedBodyException if the result would exceed {@link #MAX_JSON_BYTES}
      */
-    public static Payload of(byte[] body, byte[] json, ContentType contentType) {
-      return body.length <= MAX_STORED_BYTES
-          ? new Payload(body, Text.cleanUtf8(json), contentType, body.length)
-          : new Payload(null, null, contentType, body.length);
+    public static Payload of(byte[] body, byte[] json, ContentType contentType)
+        throws MalformedBodyException {
+      return new Payload(body, sizeOfCopy(json) == 0 ? json : Text.cleanUtf8(json), contentType);
+    }
+
+    /** Returns the size of the received body, in bytes. */
+    public long size() {
+      return body.length;
     }
 
     @Override
     public boolean equals(Object other) {
       return other instanceof Payload that
           && Arrays.equals(body, that.body)
-          && contentType == that.contentType
-          && size == that.size;
+          && contentType == that.contentType;
     }
 
     @Override
     public int hashCode() {
-      return Objects.hash(contentType, size);
+      return Objects.hash(contentType, size());
     }
 
     /** Omits the body, because payloads must not be logged. */
     @Override
     public String toString() {
-      return "Payload[" + contentType + ", " + size + " bytes]";
+      return "Payload[" + contentType + ", " + size() + " bytes]";
     }
   }
 

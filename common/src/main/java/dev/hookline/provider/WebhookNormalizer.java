@@ -100,7 +100,7 @@ public final class WebhookNormalizer implements Normalizer {
     try {
       byte[] stored = Payload.of(record.body(), body.json(), record.contentType()).json();
       Fields fields =
-          body.isDecodable() && isUnchanged(body.json(), stored)
+          body.isDecodable() && Arrays.equals(body.json(), stored)
               ? body.fields()
               : readFields(body.json(), stored, provider.requiredFields(record.eventType()));
       return provider.extract(record.eventType(), fields).time();
@@ -157,17 +157,11 @@ public final class WebhookNormalizer implements Normalizer {
   /**
    * Reads the fields from the payload as ClickHouse will store it, with invalid UTF-8 replaced by
    * U+FFFD. {@code hookline rebuild} reads the stored payload, and must get the same values.
-   *
-   * @param stored null if the payload is too large to store
    */
   private static Fields readFields(byte[] json, byte[] stored, PathTree paths)
       throws MalformedBodyException {
     Fields fields = FieldReader.read(ContentType.JSON, json, paths);
-    return isUnchanged(json, stored) ? fields : FieldReader.read(ContentType.JSON, stored, paths);
-  }
-
-  private static boolean isUnchanged(byte[] json, byte[] stored) {
-    return stored == null || Arrays.equals(stored, json);
+    return Arrays.equals(json, stored) ? fields : FieldReader.read(ContentType.JSON, stored, paths);
   }
 
   /**

@@ -40,16 +40,6 @@ class EventKeyTest {
   }
 
   @Test
-  void aPayloadThatIsTooLargeToStoreHasKeys() {
-    String large = "{\"x\": \"" + "x".repeat(1 << 20) + "\", " + PUSH.substring(1);
-    NormalizedEvent event = Bodies.normalize("github", "push", large.getBytes(UTF_8));
-    assertThat(event.payload().body()).isNull();
-    assertThat(event.importKeys())
-        .hasSize(2)
-        .isEqualTo(Bodies.normalize("github", "push", PUSH.getBytes(UTF_8)).importKeys());
-  }
-
-  @Test
   void aPayloadWithoutItsIdOrTimeHasNoKey() throws Exception {
     assertThat(ids("issues", "{\"action\": \"opened\"}")).isEmpty();
     assertThat(ids("issues", "{\"action\": \"closed\", \"issue\": {\"id\": 7}}")).isEmpty();

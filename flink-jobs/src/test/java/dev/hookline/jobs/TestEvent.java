@@ -135,7 +135,7 @@ public record TestEvent(
         new EventTime(
             eventTime, eventTime, EventTimeSource.PAYLOAD, LATENESS.isLate(eventTime, receivedAt)),
         new Credit(personId, personId.isEmpty() ? "" : "ada", contributions),
-        Payload.of(bytes, json(bytes), contentType),
+        payload(bytes),
         List.of(11L),
         List.of());
   }
@@ -144,9 +144,9 @@ public record TestEvent(
     return new EventEncoder(/* hourlyActivity= */ true).encode(normalized());
   }
 
-  private byte[] json(byte[] bytes) {
+  private Payload payload(byte[] bytes) {
     try {
-      return JsonBody.json(contentType, bytes);
+      return Payload.of(bytes, JsonBody.json(contentType, bytes), contentType);
     } catch (MalformedBodyException e) {
       throw new IllegalArgumentException(e);
     }

@@ -18,7 +18,7 @@ import dev.hookline.contract.JsonBody;
 import dev.hookline.contract.MalformedBodyException;
 import dev.hookline.contract.RecordCodec;
 import dev.hookline.contract.RejectReason;
-import dev.hookline.provider.NormalizedEvent.Payload;
+import dev.hookline.provider.json.Text;
 import dev.hookline.schema.objects.RowBinary;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -48,6 +48,9 @@ final class EventComparison {
 
   /** An identity without a row can count twice if this many others lie between its records. */
   static final int MAX_SOUGHT = 50_000;
+
+  /** Rows that were written before the upgrade to 0.8.0 lack the payload of a larger body. */
+  private static final int ALWAYS_STORED_BYTES = 1 << 20;
 
   private static final byte[] JSON = ContentType.JSON.wireName().getBytes(UTF_8);
 
@@ -216,8 +219,10 @@ final class EventComparison {
   /** The payload is the record's JSON, form-decoded if necessary, with U+FFFD for invalid UTF-8. */
   private static boolean hasPayload(ConsumerRecord<byte[], byte[]> record, long payload) {
     byte[] body = record.value();
-    if (body == null || body.length > Payload.MAX_STORED_BYTES) {
-      return payload == StoredSlice.NO_PAYLOAD;
+    if (payload == StoredSlice.NO_PAYLOAD) {
+      return body == null || body.length > ALWAYS_STORED_BYTES;
+    } else if (body == null) {
+      return false;
     }
     if (Arrays.equals(header(record, Headers.CONTENT_TYPE), JSON) && payload == checksum(body)) {
       return true;
@@ -225,9 +230,7 @@ final class EventComparison {
     try {
       return decode(record) instanceof DecodeResult.Decoded decoded
           && payload
-              == checksum(
-                  new String(JsonBody.json(decoded.record().contentType(), body), UTF_8)
-                      .getBytes(UTF_8));
+              == checksum(Text.cleanUtf8(JsonBody.json(decoded.record().contentType(), body)));
     } catch (MalformedBodyException e) {
       return false;
     }

@@ -11,9 +11,6 @@ import java.util.TreeSet;
 /** Checks each row's content hash, payload, size and event type against what was sent. */
 public final class PayloadIntact implements Checker {
 
-  /** The largest body whose payload Hookline stores in ClickHouse. */
-  private static final long MAX_STORED_BYTES = 1024 * 1024;
-
   @Override
   public List<Violation> check(Observations observed) {
     Map<String, Set<String>> differences = new TreeMap<>();
@@ -30,9 +27,8 @@ public final class PayloadIntact implements Checker {
   }
 
   private static void compare(DeliverySpec spec, EventRow row, Set<String> texts) {
-    String payloadHash = spec.payloadBytes() > MAX_STORED_BYTES ? "" : spec.payloadHash();
     compare("content_hash", spec.bodyHash(), row.contentHash(), texts);
-    compare("SHA-256 of payload", payloadHash, row.payloadHash(), texts);
+    compare("SHA-256 of payload", spec.payloadHash(), row.payloadHash(), texts);
     compare("payload_size", spec.payloadBytes(), row.payloadSize(), texts);
     compare("event_type", spec.eventType(), row.eventType(), texts);
   }

@@ -70,7 +70,7 @@ class PayloadIntactTest extends HandWrittenHistory {
   }
 
   @Test
-  void aBodyOverOneMebibyteHasNoPayloadInTheTable() {
+  void aLargeBodyNeedsItsPayloadToo() {
     DeliverySpec large =
         new DeliverySpec(
             "acme:github:large",
@@ -85,10 +85,10 @@ class PayloadIntactTest extends HandWrittenHistory {
             "",
             Map.of());
     fixture.event(large, false, AttemptOutcome.OK);
-    assertViolated("PayloadIntact");
+    assertThat(violations()).isEmpty();
     UnaryOperator<EventRow> without = row -> with(row, row.contentHash(), "", row.late());
     change(fixture.events, large, without);
     change(fixture.physical, large, without);
-    assertThat(violations()).isEmpty();
+    assertViolated("PayloadIntact");
   }
 }

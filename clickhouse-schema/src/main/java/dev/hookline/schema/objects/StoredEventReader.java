@@ -2,7 +2,6 @@ package dev.hookline.schema.objects;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
-import dev.hookline.provider.NormalizedEvent;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -112,7 +111,7 @@ public final class StoredEventReader {
     String sql =
         """
         SELECT ${key} FROM (
-            SELECT ${key}, sum(least(payload_size, {stored_bytes:UInt32})) OVER (ORDER BY ${key} ROWS UNBOUNDED PRECEDING) AS bytes
+            SELECT ${key}, sum(payload_size) OVER (ORDER BY ${key} ROWS UNBOUNDED PRECEDING) AS bytes
             FROM (SELECT ${key}, payload_size FROM normalized_events WHERE ${condition} ORDER BY ${key} LIMIT {page_rows:UInt32}))
         WHERE bytes <= {page_bytes:UInt64} ORDER BY (${key}) DESC LIMIT 1""";
     Sql lastKey =
@@ -120,7 +119,6 @@ public final class StoredEventReader {
             .with("key", KEY)
             .with("condition", condition)
             .bindAll(parameters)
-            .bind("stored_bytes", NormalizedEvent.Payload.MAX_STORED_BYTES)
             .bind("page_rows", maxPageRows)
             .bind("page_bytes", MAX_PAGE_BYTES);
     return clickHouse.list(lastKey, Key.class).stream().findFirst();

@@ -25,8 +25,11 @@ import org.jspecify.annotations.Nullable;
 /** The consumer and the admin client of a {@link WebhookLog}. Not thread-safe. */
 final class TopicClients implements AutoCloseable {
 
-  /** The maximum size of a fetch. Kafka still returns a larger record, in a fetch of its own. */
-  private static final int FETCH_BYTES = 4 << 20;
+  /**
+   * The maximum compressed size of a fetch, which lz4 may expand by a factor of 250. Kafka still
+   * returns a larger record, in a fetch of its own.
+   */
+  private static final int FETCH_BYTES = 512 << 10;
 
   private final KafkaConfig kafka;
   private final Map<String, Object> settings;

@@ -4,7 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
+import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.CharBuffer;
+import java.nio.charset.CharsetDecoder;
+import java.nio.charset.CodingErrorAction;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 
 /**
  * Sanitizes text for storage. JSON may contain NUL and lone surrogates, which do not survive a
@@ -15,6 +21,7 @@ public final class Text {
   private static final char REPLACEMENT = '\uFFFD';
   private static final VarHandle EIGHT_BYTES =
       MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
+  private static final int CHUNK_CHARS = 4096;
   private static final long LOWEST_BITS = 0x0101010101010101L;
   private static final long HIGHEST_BITS = 0x8080808080808080L;
 
@@ -42,6 +49,34 @@ public final class Text {
    * case, it returns the given array without decoding it.
    */
   public static byte[] cleanUtf8(byte[] utf8) {
+    if (isClean(utf8)) {
+      return utf8;
+    }
+    byte[] clean = new byte[cleanSize(utf8)];
+    forEachCleanChunk(utf8, ByteBuffer.wrap(clean)::put);
+    return clean;
+  }
+
+  /** Returns the length of {@link #cleanUtf8}'s result, which is up to three times the input's. */
+  public static int cleanSize(byte[] utf8) {
+    AtomicInteger size = new AtomicInteger();
+    forEachCleanChunk(utf8, chunk -> size.addAndGet(chunk.length));
+    return size.get();
+  }
+
+  /** Cleans in chunks, because a whole body would need several times its size as a String. */
+  private static void forEachCleanChunk(byte[] utf8, Consumer<byte[]> reader) {
+    CharsetDecoder decoder = UTF_8.newDecoder().onMalformedInput(CodingErrorAction.REPLACE);
+    ByteBuffer in = ByteBuffer.wrap(utf8);
+    CharBuffer chunk = CharBuffer.allocate(CHUNK_CHARS);
+    while (in.hasRemaining()) {
+      decoder.decode(in, chunk.clear(), /* endOfInput= */ true);
+      reader.accept(clean(chunk.flip().toString()).getBytes(UTF_8));
+    }
+  }
+
+  /** Returns whether the bytes are valid UTF-8 without a NUL. */
+  public static boolean isClean(byte[] utf8) {
     int i = 0;
     while (i < utf8.length) {
       if (i + Long.BYTES <= utf8.length && isCleanAscii((long) EIGHT_BYTES.get(utf8, i))) {
@@ -50,11 +85,11 @@ public final class Text {
       }
       int size = sizeOfCharacter(utf8, i);
       if (size == 0) {
-        return ofUtf8(utf8).getBytes(UTF_8);
+        return false;
       }
       i += size;
     }
-    return utf8;
+    return true;
   }
 
   /** Returns whether all eight bytes are ASCII and not NUL. */

@@ -34,7 +34,6 @@ class GitHubExamplesTest {
   @Test
   void makesARowOfEveryExample() {
     assertThat(events).hasSize(329);
-    assertThat(events).allSatisfy(event -> assertThat(event.payload().body()).isNotNull());
   }
 
   @Test

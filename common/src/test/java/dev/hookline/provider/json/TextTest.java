@@ -72,6 +72,16 @@ class TextTest {
   }
 
   @Example
+  void cleansLongTextWhereverItsCharactersAreCut() {
+    for (int shift = 0; shift < 4; shift++) {
+      String text = "x".repeat(shift) + "\uD83D\uDE00\0".repeat(10_000);
+      byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+      assertThat(Text.cleanUtf8(bytes))
+          .isEqualTo(Text.clean(text).getBytes(StandardCharsets.UTF_8));
+    }
+  }
+
+  @Example
   void returnsCleanBytesWithoutCopying() {
     byte[] bytes = "{\"name\": \"naïve \uD83D\uDE00\"}".getBytes(StandardCharsets.UTF_8);
     assertThat(Text.cleanUtf8(bytes)).isSameAs(bytes);

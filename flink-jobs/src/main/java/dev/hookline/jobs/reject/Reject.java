@@ -90,8 +90,7 @@ public record Reject(
   }
 
   /**
-   * Returns the reject for an event whose identity already exists with a different body. A body
-   * that is too large to store is omitted; it can still be read at the record's offset.
+   * Returns the reject for an event whose identity already exists with a different body.
    *
    * @param event the later event
    * @param detail names the hashes of both bodies

@@ -1,23 +1,21 @@
 package dev.hookline.jobs.rows;
 
+import dev.hookline.contract.Topics;
 import dev.hookline.contract.WireRecord;
 import dev.hookline.jobs.reject.Reject;
-import dev.hookline.provider.NormalizedEvent;
 import dev.hookline.provider.json.Text;
 import dev.hookline.sink.clickhouse.Column;
 import dev.hookline.sink.clickhouse.RowWriter;
 import dev.hookline.sink.clickhouse.TableSchema;
+import org.jspecify.annotations.Nullable;
 
 /** Rows of {@code rejected_events}, keyed by the record, its position and the reason. */
 public final class RejectRows {
   /** The table's name. */
   public static final String TABLE = "rejected_events";
 
-  /**
-   * The maximum block size. It leaves room for the largest possible row, in which every byte of the
-   * body is invalid UTF-8 and has been replaced with the three bytes of U+FFFD.
-   */
-  public static final int MAX_BLOCK_BYTES = 4 * NormalizedEvent.Payload.MAX_STORED_BYTES;
+  /** The maximum block size. It leaves room for the largest record and the other columns. */
+  public static final int MAX_BLOCK_BYTES = Topics.MAX_RECORD_BYTES + 100_000;
 
   /** The table's columns. */
   public static final TableSchema SCHEMA =
@@ -65,15 +63,12 @@ public final class RejectRows {
   }
 
   /**
-   * Returns the record's value as received, without decoding a form, or null if the value is
-   * missing or too large to store.
+   * Returns the record's value byte for byte, so that it can be replayed, or null if it is missing.
    */
-  private static String payload(Reject reject) {
+  private static byte @Nullable [] payload(Reject reject) {
     WireRecord wire = reject.wire();
     boolean isComplete =
         wire != null && wire.value() != null && wire.value().length == reject.size();
-    return isComplete && reject.size() <= NormalizedEvent.Payload.MAX_STORED_BYTES
-        ? Text.ofUtf8(wire.value())
-        : null;
+    return isComplete ? wire.value() : null;
   }
 }

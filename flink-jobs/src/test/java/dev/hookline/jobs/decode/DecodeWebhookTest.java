@@ -183,16 +183,16 @@ class DecodeWebhookTest {
 
   @Test
   void theLargestRejectFitsItsTable() throws Exception {
-    byte[] notUtf8 = new byte[NormalizedEvent.Payload.MAX_STORED_BYTES];
+    byte[] notUtf8 = new byte[Topics.MAX_BODY_BYTES];
     Arrays.fill(notUtf8, (byte) 0xFF);
     Map<String, byte[]> headers = new LinkedHashMap<>(event("a").kafkaRecord().wire().headers());
-    headers.replaceAll((name, value) -> notUtf8);
+    byte[] text = Arrays.copyOf(notUtf8, 100_000);
+    headers.replaceAll((name, value) -> text);
     Reject reject =
-        reject(
-            new KafkaRecord("webhook-events", 0, 0, 0, new WireRecord(notUtf8, headers, notUtf8)));
+        reject(new KafkaRecord("webhook-events", 0, 0, 0, new WireRecord(text, headers, notUtf8)));
     RowValidator.of(RejectRows.SCHEMA, RejectRows::write, RejectRows.MAX_BLOCK_BYTES)
         .validate(reject);
-    assertThat(reject.size()).isEqualTo(notUtf8.length);
+    assertThat(reject.wire().value().length).isEqualTo(notUtf8.length);
   }
 
   /** Returns the reject for an event of a provider that applies no limits. */

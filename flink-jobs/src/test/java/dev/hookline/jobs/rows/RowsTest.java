@@ -6,7 +6,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.contract.ContentType;
+import dev.hookline.contract.MalformedBodyException;
 import dev.hookline.contract.RejectReason;
+import dev.hookline.contract.Topics;
 import dev.hookline.contract.WireRecord;
 import dev.hookline.jobs.TestEvent;
 import dev.hookline.jobs.metrics.HourTotals;
@@ -78,15 +80,15 @@ class RowsTest {
   }
 
   @Test
-  void invalidUtf8AndNulBecomeTheReplacementCharacter() {
+  void invalidUtf8AndNulBecomeTheReplacementCharacter() throws Exception {
     byte[] body = {'{', '"', (byte) 0xC3, 0, '"', '}'};
     assertThat(payloadOf(body)).isEqualTo("{\"\uFFFD\uFFFD\"}");
   }
 
   @Test
-  void omitsAPayloadOverOneMebibyteButKeepsItsSize() {
-    byte[] body = new byte[Payload.MAX_STORED_BYTES + 1];
-    assertThat(payloadOf(body)).isNull();
+  void theLargestBodyIsStoredWhole() throws Exception {
+    byte[] body = "x".repeat(Topics.MAX_BODY_BYTES).getBytes(UTF_8);
+    assertThat(new String(body, UTF_8).equals(payloadOf(body))).isTrue();
   }
 
   @Test
@@ -136,20 +138,19 @@ class RowsTest {
         .containsEntry("reason", "missing_header")
         .containsEntry("detail", "d\uFFFD")
         .containsEntry("received_at", Instant.EPOCH)
-        .containsEntry("payload", "a\uFFFDb")
+        .containsEntry("payload", "a\0b")
         .containsEntry("payload_size", 3L);
   }
 
   @Test
-  void anOversizedConflictHasASizeButNoPayload() {
-    TestEvent large = event("a").body("x".repeat(Payload.MAX_STORED_BYTES + 1));
+  void aLargeConflictKeepsItsBody() {
+    TestEvent large = event("a").body("x".repeat(2 << 20));
     Map<String, Object> row = reject(Reject.ofConflict(large.encoded(), "d"));
-    assertThat(row)
-        .containsEntry("payload", null)
-        .containsEntry("payload_size", (long) Payload.MAX_STORED_BYTES + 1);
+    assertThat(large.body().equals(row.get("payload"))).isTrue();
+    assertThat(row).containsEntry("payload_size", 2L << 20);
   }
 
-  private static Object payloadOf(byte[] body) {
+  private static Object payloadOf(byte[] body) throws MalformedBodyException {
     NormalizedEvent event = event("a").normalized();
     NormalizedEvent with =
         new NormalizedEvent(

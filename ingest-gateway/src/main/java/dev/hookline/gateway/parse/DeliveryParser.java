@@ -18,6 +18,7 @@ import dev.hookline.gateway.respond.WebhookResponse;
 import dev.hookline.provider.Delivery;
 import dev.hookline.provider.Identification;
 import dev.hookline.provider.Identification.Identified;
+import dev.hookline.provider.NormalizedEvent.Payload;
 import dev.hookline.provider.Provider;
 import dev.hookline.provider.SignatureError;
 import dev.hookline.provider.WebhookNormalizer;
@@ -138,6 +139,10 @@ public final class DeliveryParser {
     if (!recordLimit.fits(record)) {
       throw tooLarge("the body", record);
     }
+    int copyBytes = sizeOfCopy(isRedacted ? record.body() : body.json());
+    if (copyBytes > 0) {
+      permit.reserveOrRefuse(copyBytes);
+    }
     List<Instant> times = WebhookNormalizer.payloadTime(provider, record, body).stream().toList();
     return Submission.of(provider, record, OptionalInt.empty(), times);
   }
@@ -187,6 +192,7 @@ public final class DeliveryParser {
       if (!recordLimit.fits(record)) {
         throw tooLarge("at byte " + slice.start() + ", the element", record);
       }
+      sizeOfCopy(record.body());
       String eventId = record.identity().eventId();
       String earlierHash = contentHashes.putIfAbsent(eventId, record.contentHash());
       if (earlierHash == null
@@ -244,6 +250,15 @@ public final class DeliveryParser {
         identified.eventTime(),
         identified.retriesDiffer(),
         batchPosition);
+  }
+
+  /** Returns {@link Payload#sizeOfCopy}, and refuses JSON that the job could not store. */
+  private static int sizeOfCopy(byte[] json) throws EarlyResponse {
+    try {
+      return Payload.sizeOfCopy(json);
+    } catch (MalformedBodyException e) {
+      throw new EarlyResponse(Problem.TOO_LARGE, e.getMessage());
+    }
   }
 
   private EarlyResponse tooLarge(String subject, WebhookRecord record) {

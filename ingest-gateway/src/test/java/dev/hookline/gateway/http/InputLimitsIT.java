@@ -1,5 +1,6 @@
 package dev.hookline.gateway.http;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -17,6 +18,7 @@ import java.net.Socket;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.function.IntFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -51,6 +53,15 @@ class InputLimitsIT extends RunningGateway {
             r -> {
               assertThat(Arrays.equals(r.body(), body)).isTrue();
             });
+  }
+
+  @Test
+  void refusesInvalidUtf8ThatWouldBeTooLargeToStore() {
+    // The parser accepts C0 80, an overlong NUL. Each of its bytes is stored as three.
+    IntFunction<byte[]> body =
+        size -> ("{\"a\":\"" + "\u00C0\u0080".repeat(size / 2) + "\"}").getBytes(ISO_8859_1);
+    assertThat(sender.github("push", body.apply(9 * MIB)).send().status()).isEqualTo(202);
+    assertProblem(sender.github("push", body.apply(10 * MIB)).send(), 413, "send valid UTF-8");
   }
 
   /** Without a declared length, the buffer grows in steps and ends larger than the body. */

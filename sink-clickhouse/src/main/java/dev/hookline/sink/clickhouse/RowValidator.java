@@ -52,7 +52,9 @@ public final class RowValidator<T> implements Serializable {
    */
   public byte[] encode(T value) {
     RowBuffer row = validRow(value);
-    return Arrays.copyOf(row.array(), row.size());
+    byte[] encoded = Arrays.copyOf(row.array(), row.size());
+    row.clear();
+    return encoded;
   }
 
   private RowBuffer validRow(T value) {

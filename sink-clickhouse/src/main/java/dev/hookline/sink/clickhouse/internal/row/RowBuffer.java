@@ -12,6 +12,8 @@ public final class RowBuffer extends OutputStream {
   /** The maximum length of a string whose length prefix is one byte. */
   private static final int MAX_SHORT_STRING = 127;
 
+  private static final long SPARE_BYTES = 4096;
+
   private byte[] bytes = new byte[4096];
   private int size;
 
@@ -25,7 +27,8 @@ public final class RowBuffer extends OutputStream {
     return size;
   }
 
-  void clear() {
+  /** Discards the row, and frees the memory of a large one. */
+  public void clear() {
     size = 0;
     if (bytes.length > MAX_RETAINED_BYTES) {
       bytes = new byte[MAX_RETAINED_BYTES];
@@ -82,7 +85,9 @@ public final class RowBuffer extends OutputStream {
   private void ensureCapacity(int additionalBytes) {
     int needed = Math.addExact(size, additionalBytes);
     if (needed > bytes.length) {
-      bytes = Arrays.copyOf(bytes, Math.max(needed, (int) Math.min(2L * bytes.length, 1 << 30)));
+      // The spare bytes keep the columns after one large value from doubling the buffer.
+      long capacity = Math.max(needed + SPARE_BYTES, 2L * bytes.length);
+      bytes = Arrays.copyOf(bytes, Math.max(needed, (int) Math.min(capacity, 1 << 30)));
     }
   }
 }

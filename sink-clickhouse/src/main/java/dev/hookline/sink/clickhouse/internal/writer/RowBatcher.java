@@ -64,8 +64,10 @@ final class RowBatcher<T> {
       }
       throw e;
     }
-    return sealed(
-        assembler.add(shards.shardOf(encoder), partitionKey.of(value), row.array(), row.size()));
+    List<SealedBlock> blocks =
+        assembler.add(shards.shardOf(encoder), partitionKey.of(value), row.array(), row.size());
+    row.clear();
+    return sealed(blocks);
   }
 
   /** Seals all open blocks. */
