@@ -207,10 +207,11 @@ public class CustomProvider implements Provider {
     Optional<String> typeError = type.validate(headers, fields);
     return typeError.isPresent()
         ? new Identification.Unidentified(typeError.get())
-        : identify(headers, delivery.body(), fields);
+        : identify(headers, delivery.body(), fields, delivery.receivedAt());
   }
 
-  private Identification.Identified identify(RequestHeaders headers, byte[] body, Fields fields) {
+  private Identification.Identified identify(
+      RequestHeaders headers, byte[] body, Fields fields, Instant receivedAt) {
     Optional<String> givenId = readId(headers, fields).filter(LabelValidator::isLabel);
     String eventType = type.read(headers, fields).orElse(DEFAULT_TYPE);
     // A custom source has no delivery id, and repeating the event id would waste disk space.
@@ -221,7 +222,7 @@ public class CustomProvider implements Provider {
         givenId.isEmpty() && !id.parts().isEmpty() ? CustomSources.MISSING_ID : deliveryId,
         eventType,
         time.flatMap(selector -> selector.read(headers, () -> fields))
-            .flatMap(description::parseTime),
+            .flatMap(text -> description.parseTime(text, receivedAt)),
         // If a part of the id is missing, for example because its path is mistyped, different
         // events get the same id. They must then be rejected as conflicts, which can be recovered,
         // and not dropped as duplicates.
@@ -246,8 +247,9 @@ public class CustomProvider implements Provider {
    * type {@code event}, and one without a usable id gets a hash of its type and body as its id; see
    * {@link CustomSources#MISSING_ID}.
    */
-  public Identification.Identified identifyElement(RequestHeaders headers, byte[] element) {
-    return identify(headers, element, fields(ContentType.JSON, element));
+  public Identification.Identified identifyElement(Delivery batch, byte[] element) {
+    return identify(
+        batch.headers(), element, fields(ContentType.JSON, element), batch.receivedAt());
   }
 
   /**
@@ -264,7 +266,7 @@ public class CustomProvider implements Provider {
     }
     Fields fields = fields(record.contentType(), record.body());
     RequestHeaders none = name -> Optional.empty();
-    Identification.Identified fromBody = identify(none, record.body(), fields);
+    Identification.Identified fromBody = identify(none, record.body(), fields, record.receivedAt());
     String eventType = type.header().isPresent() ? record.eventType() : fromBody.eventType();
     Optional<String> eventId =
         id.parts().isEmpty()

@@ -3,7 +3,7 @@ package dev.hookline.provider.custom;
 import dev.hookline.config.Setting;
 import dev.hookline.config.SettingException;
 import dev.hookline.provider.json.PayloadPath;
-import dev.hookline.provider.json.Timestamps;
+import dev.hookline.provider.json.PayloadTime;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -286,13 +286,9 @@ public record SourceDescription(
    * Parses an event time, using the configured {@code timeUnit} and {@code timeZone}. Returns empty
    * if the text is not a valid time.
    */
-  Optional<Instant> parseTime(String text) {
-    Optional<Instant> absolute =
-        timeUnit.isPresent()
-            ? Timestamps.parseInUnit(text, timeUnit.get().fractionDigits)
-            : Timestamps.parseAny(text);
-    return absolute.or(
-        () -> timeZone.flatMap(zone -> Timestamps.parseLocal(text, ZoneId.of(zone))));
+  Optional<Instant> parseTime(String text, Instant receivedAt) {
+    return PayloadTime.parse(
+        text, timeUnit.map(unit -> unit.fractionDigits), timeZone.map(ZoneId::of), receivedAt);
   }
 
   /** Returns whether both descriptions give each event the same id, type and time. */

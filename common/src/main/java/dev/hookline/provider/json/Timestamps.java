@@ -3,9 +3,7 @@ package dev.hookline.provider.json;
 import java.math.BigDecimal;
 import java.time.DateTimeException;
 import java.time.Instant;
-import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
-import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeFormatterBuilder;
@@ -19,7 +17,7 @@ import java.util.regex.Pattern;
 
 /**
  * Parses the providers' timestamps: epoch numbers, and ISO 8601 with an offset such as {@code
- * -08:00} or {@code -0800}. A time without an offset is ambiguous, so only {@link #parseLocal}
+ * -08:00} or {@code -0800}. A time without an offset is ambiguous, so only {@link PayloadTime}
  * reads it.
  */
 public final class Timestamps {
@@ -48,8 +46,6 @@ public final class Timestamps {
 
   private static final Pattern EPOCH_NUMBER = Pattern.compile("[0-9]{1,13}(\\.[0-9]{1,20})?");
 
-  private static final Pattern LONG_EPOCH_NUMBER = Pattern.compile("[0-9]{1,19}(\\.[0-9]{1,20})?");
-
   /**
    * The smallest number that is read as epoch milliseconds instead of seconds. As milliseconds it
    * is in 1973, and as seconds it would be in the year 5138.
@@ -59,9 +55,9 @@ public final class Timestamps {
   private Timestamps() {}
 
   /**
-   * Parses a time in an unknown format: ISO 8601, epoch seconds, or epoch milliseconds if the
-   * number is at least 10^11. The result is truncated to milliseconds, and empty outside the years
-   * 1970 to 2099.
+   * Parses the time of a signature: ISO 8601, epoch seconds, or epoch milliseconds if the number is
+   * at least 10^11. The result is truncated to milliseconds, and empty outside the years 1970 to
+   * 2099.
    */
   public static Optional<Instant> parseAny(String text) {
     if (isUtcSeconds(text)) {
@@ -72,35 +68,6 @@ public final class Timestamps {
     BigDecimal number = new BigDecimal(text);
     BigDecimal millis = number.doubleValue() < MIN_EPOCH_MILLIS ? number.movePointRight(3) : number;
     return inRange(Optional.of(Instant.ofEpochMilli(millis.longValue())));
-  }
-
-  /**
-   * Parses ISO 8601, or an epoch timestamp in a known unit.
-   *
-   * @param fractionDigits the unit of an epoch timestamp: 0 for seconds, 3 for milliseconds, 6 for
-   *     microseconds or 9 for nanoseconds
-   */
-  public static Optional<Instant> parseInUnit(String text, int fractionDigits) {
-    if (!LONG_EPOCH_NUMBER.matcher(text).matches()) {
-      return parse(toIso(text));
-    }
-    BigDecimal millis = new BigDecimal(text).movePointLeft(fractionDigits - 3);
-    return millis.doubleValue() < END.toEpochMilli()
-        ? Optional.of(Instant.ofEpochMilli(millis.longValue()))
-        : Optional.empty();
-  }
-
-  /**
-   * Parses a date and time without an offset, such as {@code 2026-03-02 09:00:00}. If the time
-   * occurs twice in the zone because clocks were set back, the earlier instant is returned.
-   */
-  public static Optional<Instant> parseLocal(String text, ZoneId zone) {
-    try {
-      return inRange(
-          Optional.of(LocalDateTime.parse(text.replace(' ', 'T')).atZone(zone).toInstant()));
-    } catch (DateTimeException e) {
-      return Optional.empty();
-    }
   }
 
   /**

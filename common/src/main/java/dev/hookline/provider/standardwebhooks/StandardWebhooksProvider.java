@@ -7,6 +7,7 @@ import dev.hookline.provider.custom.CustomProvider;
 import dev.hookline.provider.custom.SourceDescription;
 import dev.hookline.provider.json.Fields;
 import dev.hookline.provider.json.PathTree;
+import dev.hookline.provider.json.PayloadTime;
 import dev.hookline.provider.json.Timestamps;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -63,6 +64,8 @@ public final class StandardWebhooksProvider extends CustomProvider {
   /** Extracts only the time, because each sender defines its own {@code data}. */
   @Override
   public ExtractedEvent extract(String eventType, Fields fields) {
-    return ExtractedEvent.at(Timestamps.read(fields, TIME_FIELD, ChronoUnit.SECONDS));
+    return ExtractedEvent.at(
+        Timestamps.read(fields, TIME_FIELD, ChronoUnit.SECONDS)
+            .filter(PayloadTime::isPlausibleUnixTime));
   }
 }

@@ -186,6 +186,13 @@ class StandardWebhooksProviderTest {
     assertThat(event.time().eventTime()).isEqualTo(Bodies.RECEIVED);
   }
 
+  @Test
+  void aDateWithoutSeparatorsIsNotAUnixTime() {
+    byte[] body = "{\"type\":\"a.b\",\"timestamp\":20260304}".getBytes(UTF_8);
+    NormalizedEvent event = Bodies.normalize(StandardWebhooksProvider.NAME, "a.b", body);
+    assertThat(event.time().source()).isEqualTo(EventTimeSource.RECEIVED);
+  }
+
   private static NormalizedEvent normalize(String body) {
     return Bodies.normalize(
         StandardWebhooksProvider.NAME, body, Bodies.own("standardwebhooks/" + body));

@@ -223,7 +223,7 @@ public final class DeliveryParser {
       throws EarlyResponse {
     byte[] payload =
         provider.redaction().map(paths -> paths.apply(event.body())).orElse(event.body());
-    Identified identified = provider.identifyElement(event.headers(), payload);
+    Identified identified = provider.identifyElement(event, payload);
     if (identified.deliveryId().equals(CustomSources.MISSING_ID)
         && !provider.description().redact().isEmpty()) {
       // A hash could not tell redacted events apart.

@@ -155,13 +155,13 @@ class CustomSourceTest implements EventPublisher {
   }
 
   @Test
-  void nanosecondsAreReadOnlyWithTheirUnit() {
+  void nanosecondsAreReadWithAndWithoutTheirUnit() {
     describe("custom-a", Map.of("time", "at"));
     send("custom-a", "{\"at\":1772442000123456789}");
     describe("custom-b", Map.of("time", "at", "timeUnit", "nanoseconds"));
     send("custom-b", "{\"at\":1772442000123456789}");
 
-    assertThat(published.get(0).eventTime()).isEmpty();
+    assertThat(published.get(0).eventTime()).isEqualTo(published.get(1).eventTime());
     assertThat(published.get(1).eventTime()).contains(Instant.parse("2026-03-02T09:00:00.123Z"));
   }
 

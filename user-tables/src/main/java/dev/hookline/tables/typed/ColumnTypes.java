@@ -45,27 +45,6 @@ final class ColumnTypes {
   private static final String BOOL =
       "multiIf(lower(${text}) IN ('true', '1'), true, lower(${text}) IN ('false', '0'), false, NULL)";
 
-  /**
-   * An epoch time's size gives its unit: each range is from 1973 to 2286. A text is ISO 8601 or RFC
-   * 2822.
-   */
-  private static final String TIME =
-      """
-      multiIf(
-          ${is_number}, fromUnixTimestamp64Micro(toInt64(multiIf(
-              ${epoch} BETWEEN 1e8 AND 1e10, ${epoch} * 1000000, ${epoch} BETWEEN 1e11 AND 1e13, ${epoch} * 1000,
-              ${epoch} BETWEEN 1e14 AND 1e16, ${epoch}, ${epoch} BETWEEN 1e17 AND 1e19, ${epoch} / 1000, NULL)), ${zone}),
-          match(${text}, ${out_of_range}), NULL,
-          (match(${text}, '^(19|2[0-2]).{8}($|[Tt ]([01][0-9]|2[0-3]):[0-5][0-9])')
-              AND toString(toDate32OrNull(left(${text}, 10))) = left(${text}, 10))
-              OR match(${text}, '^([A-Za-z]{3}, )?[0-9]{1,2} [A-Za-z]{3} (19|2[0-2])[0-9]{2} '),
-          parseDateTime64BestEffortOrNull(${text}, 6, ${zone}),
-          NULL)""";
-
-  /** An hour, minute, second, offset or day that ClickHouse would carry over into the next unit. */
-  private static final String OUT_OF_RANGE =
-      "' (2[4-9]|[3-9].):|:[6-9][0-9]|:.*[-+](2[4-9]|[3-9][0-9]|[0-9]{2}[6-9])|(^| )0?0 '";
-
   private ColumnTypes() {}
 
   /** Returns a type of the file without spaces and with its default precision, or fails. */
@@ -117,11 +96,9 @@ final class ColumnTypes {
           case "Float" -> FLOAT;
           case "Int", "UInt" -> INTEGER.formatted(type).replace("${number}", number(MAX_PRECISION));
           case "Decimal" -> roundedDecimal(type);
-          default -> TIME;
+          default -> TimeSql.CONVERSION;
         };
     return Sql.of(conversion)
-        .with("out_of_range", OUT_OF_RANGE)
-        .with("epoch", "toDecimal256OrNull(${text}, 6)")
         .with("is_number", IS_NUMBER)
         .with("text", text)
         .with("zone", Literals.of(timeZone))

@@ -63,7 +63,7 @@ final class SampledField {
     eventTypes += text.equals(eventType) ? 1 : 0;
     prefixedIds += text.length() < 100 && PREFIXED_ID.matcher(text).matches() ? 1 : 0;
     hasPersonalValue = hasPersonalValue || PersonalDataDetector.isPersonalValue(text);
-    lacksOffset |= kind == ValueKind.TIME && text.matches(".{11}[\\d:.]+") && text.contains("-");
+    lacksOffset |= kind == ValueKind.TIME && text.matches(".{11}[\\d:.]+");
     fingerprint = fingerprint * 31 + Objects.hash(eventId, text);
   }
 

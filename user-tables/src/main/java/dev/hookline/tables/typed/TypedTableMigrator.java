@@ -68,9 +68,12 @@ public final class TypedTableMigrator {
       "ALTER TABLE %s ADD INDEX IF NOT EXISTS %s %s TYPE bloom_filter(0.001) GRANULARITY 1, MATERIALIZE INDEX %2$s";
 
   /**
-   * Marks a partial table whose revision is newer than 0.6.0, which ignored null parents. It is the
-   * comment of a column, because 0.6.0 could not read a definition with another field.
+   * Names the rules by which a table's revision reads the payloads. It is the comment of a column,
+   * because an earlier release could not read a definition with another field.
    */
+  private static final String CURRENT_RULES = "null parents clear values; times may be compact";
+
+  /** The rules of 0.7.0. Those of 0.6.0 have no comment, and ignored null parents. */
   private static final String NULL_PARENTS = "null parents clear values";
 
   private final ClickHouseClient client;
@@ -123,11 +126,7 @@ public final class TypedTableMigrator {
                 () ->
                     HooklineException.error(
                         stored(wanted) + " exists, and is no typed table; rename the file"));
-    if (ignoresNullParents(table)) {
-      execute(
-          "ALTER TABLE %s COMMENT COLUMN readable %s"
-              .formatted(stored(table), Literals.of(NULL_PARENTS)));
-    }
+    noteCurrentRules(table);
     if (!views.isInstalled(table, path.toString())) {
       indexKey(table);
       views.install(table, path.toString());
@@ -149,6 +148,11 @@ public final class TypedTableMigrator {
       return;
     }
     views.drop(table);
+    if (hasStaleRows(table)) {
+      // The audit compares a hidden table too.
+      writeDefinition(new TypedTableChange(client, table, table).result(/* hasStaleRows= */ true));
+      noteCurrentRules(table);
+    }
     report.accept(
         "%s has no file, so it is hidden, but still filled; put %s.yaml back to show it, or delete its rows with: %s"
             .formatted(view, table.name(), onCluster("DROP TABLE IF EXISTS " + stored(table))));
@@ -176,11 +180,24 @@ public final class TypedTableMigrator {
     }
   }
 
-  private boolean ignoresNullParents(TypedTable table) {
+  /** Returns whether the rows were made by earlier rules, which read some payloads differently. */
+  private boolean hasStaleRows(TypedTable table) {
     String comment =
         "SELECT comment FROM system.columns WHERE database = currentDatabase() AND table = {name:String} AND name = 'readable'";
-    return table.state().partial()
-        && !client.strings(Sql.of(comment).bind("name", table.storedName())).contains(NULL_PARENTS);
+    List<String> rules = client.strings(Sql.of(comment).bind("name", table.storedName()));
+    boolean hasTimes =
+        table.columns().stream().anyMatch(column -> column.type().startsWith("Date"));
+    return !rules.contains(CURRENT_RULES)
+        && (hasTimes || (table.state().partial() && !rules.contains(NULL_PARENTS)));
+  }
+
+  /** Call it once the table has its new revision. */
+  private void noteCurrentRules(TypedTable table) {
+    if (hasStaleRows(table)) {
+      execute(
+          "ALTER TABLE %s COMMENT COLUMN readable %s"
+              .formatted(stored(table), Literals.of(CURRENT_RULES)));
+    }
   }
 
   private void create(TypedTable table) {
@@ -196,7 +213,7 @@ public final class TypedTableMigrator {
   private void change(TypedTable old, TypedTable wanted) {
     TypedTableChange change = new TypedTableChange(client.withTimeout(PAGE_TIMEOUT), old, wanted);
     change.requireNoLoss();
-    TypedTable table = change.result(ignoresNullParents(wanted));
+    TypedTable table = change.result(hasStaleRows(old));
     for (TypedColumn column : change.removedColumns()) {
       report.accept(
           "hid the column %s %s, which %s.yaml no longer has with this type; to delete it: %s"

@@ -1,6 +1,7 @@
 package dev.hookline.tables.typed;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.hookline.provider.json.PayloadTime;
 import java.math.BigInteger;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -46,6 +47,9 @@ enum ValueKind {
       return value.isIntegralNumber() && !key.endsWith("sku")
           ? ofId(value.bigIntegerValue())
           : TEXT;
+    } else if (PayloadTime.COMPACT.matcher(text).matches()
+        && (text.contains("T") || TIME_KEY.matcher(key).find())) {
+      return text.length() == "20260304".length() ? DATE : TIME;
     } else if (text.matches("[1-4]\\d{9}(\\d{3}){0,3}(\\.\\d+)?") && TIME_KEY.matcher(key).find()) {
       return EPOCH;
     } else if (text.matches("(19|20)\\d\\d-\\d\\d-\\d\\d")) {
