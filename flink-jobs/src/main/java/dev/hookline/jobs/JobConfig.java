@@ -18,25 +18,6 @@ import java.util.Set;
 
 /** The job's settings, described in docs/reference/configuration.md. */
 public record JobConfig(Kafka kafka, ClickHouse clickhouse, Dedup dedup, Windows windows) {
-  /** An hourly window must close at least this long before the dedup horizon ends. */
-  private static final Duration LATENESS_MARGIN = Duration.ofHours(1);
-
-  /**
-   * Validates that an hourly window closes while duplicates of its events are still detected.
-   *
-   * @throws SettingException naming the setting
-   */
-  public JobConfig {
-    Duration maxLateness = dedup.horizon().minus(LATENESS_MARGIN);
-    if (windows.lateness().compareTo(maxLateness) > 0) {
-      throw new SettingException(
-          "windows.lateness",
-          ("must be at most dedup.horizon - 1h = %s, otherwise an undetected duplicate could"
-                  + " change an open hour; got %s")
-              .formatted(Durations.format(maxLateness), Durations.format(windows.lateness())));
-    }
-  }
-
   /**
    * Checks that an insert, including all its retries, gives up before a checkpoint times out. This
    * matters because a checkpoint waits for the inserts of the previous checkpoint while ClickHouse
@@ -155,9 +136,10 @@ public record JobConfig(Kafka kafka, ClickHouse clickhouse, Dedup dedup, Windows
   /**
    * Deduplication.
    *
-   * @param horizon a duplicate received within this time after the first delivery is dropped
+   * @param horizon a duplicate received within this time after the first delivery is dropped even
+   *     if its payload has another time
    */
-  public record Dedup(@Setting(value = "7d", min = "2h") Duration horizon) {}
+  public record Dedup(@Setting(value = "30d", min = "2h") Duration horizon) {}
 
   /**
    * The hourly windows.

@@ -1,8 +1,8 @@
 package dev.hookline.jobs;
 
-import dev.hookline.jobs.bootstrap.BootstrapOperator;
 import dev.hookline.jobs.bootstrap.StoredState;
 import dev.hookline.jobs.decode.DecodeWebhook;
+import dev.hookline.jobs.dedup.DeduplicationOperator;
 import dev.hookline.jobs.dedup.DropDuplicates;
 import dev.hookline.jobs.metrics.Contribution;
 import dev.hookline.jobs.metrics.HourlyMetrics;
@@ -100,9 +100,10 @@ public final class WebhookPipeline {
             .transform(
                 OperatorIds.DEDUP,
                 eventType,
-                new BootstrapOperator<>(
+                new DeduplicationOperator(
                     new DropDuplicates(
                         config.dedupHorizon().stateTtlFor(topic, config.kafka().topic()), REJECTS),
+                    config.dedup().horizon(),
                     stored))
             .uid(OperatorIds.DEDUP);
     DataStream<EncodedEvent> unstored =

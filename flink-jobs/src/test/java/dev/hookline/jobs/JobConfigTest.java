@@ -60,19 +60,10 @@ class JobConfigTest {
                     Duration.ofSeconds(75),
                     Size.parse("512KiB"),
                     Optional.empty()),
-                new JobConfig.Dedup(Duration.ofDays(7)),
+                new JobConfig.Dedup(Duration.ofDays(30)),
                 new JobConfig.Windows(
                     Duration.ofDays(4), Duration.ofSeconds(5), JobConfig.HourlyActivity.ON)));
     assertThat(shipped.toString()).contains("hookline_job").doesNotContain("sesame");
-  }
-
-  @Test
-  void rejectsALatenessBeyondTheDedupHorizon() {
-    assertThatThrownBy(() -> config("windows", Map.of("lateness", "168h")))
-        .isInstanceOf(SettingException.class)
-        .hasMessageStartingWith("windows.lateness: must be at most dedup.horizon - 1h = 167h");
-    assertThat(config("windows", Map.of("lateness", "167h")).lateness().allowedLateness())
-        .isEqualTo(Duration.ofHours(167));
   }
 
   @Test

@@ -230,6 +230,22 @@ class WebhookPipelineIT extends PipelineFixture {
   }
 
   @Test
+  void countsAnEventOnceThatIsSentAgainAfterAYear() throws Exception {
+    Instant lastYear = now.minus(Duration.ofDays(365));
+    append(merged("a", lastYear).received(lastYear));
+    awaitEvents(1);
+    job.stop();
+    topic.recreate(3);
+    startFrom(null);
+    append(merged("a", lastYear), merged("b", lastYear), merged("b", lastYear));
+    append(merged("a", lastYear).body(mergedBody(lastYear) + " "));
+    awaitEvents(2);
+    awaitNumber("SELECT count() FROM v_rejected_events WHERE reason = 'identity_conflict'", 1);
+    job.stop();
+    assertThat(database.value("SELECT sum(events) FROM v_events_by_hour")).isEqualTo("2");
+  }
+
+  @Test
   void failsWhenTheTopicIsRecreatedWhileTheJobRuns() throws Exception {
     append(merged("a", now));
     awaitEvents(1);

@@ -150,7 +150,7 @@ class FullDiskIT {
             VALUES ('acme', 'github', 'push', 'a', now64(3))"""));
     ClickHouseState state = jobState();
     List<String> identities = new ArrayList<>();
-    state.forEachFirstDelivery((identity, delivery) -> identities.add(identity));
+    state.forEachFirstDelivery(0, Long.MAX_VALUE, delivery -> identities.add(delivery.identity()));
     assertThat(identities).hasSize(1);
 
     disk.fill();
@@ -170,7 +170,7 @@ class FullDiskIT {
         .hasMessageContaining("incomplete result");
     assertThatThrownBy(() -> writer.binaryRows(cutWithinARow, RowBinary::readBytes))
         .hasMessageContaining("incomplete result");
-    assertThatThrownBy(() -> state.forEachFirstDelivery((identity, delivery) -> {}))
+    assertThatThrownBy(() -> state.forEachFirstDelivery(0, Long.MAX_VALUE, delivery -> {}))
         .hasMessageContaining("0 of 1 rows");
   }
 

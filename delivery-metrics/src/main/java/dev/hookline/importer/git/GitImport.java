@@ -91,10 +91,9 @@ public final class GitImport {
       for (GitTag tag : tags) {
         onlyInTags.addAll(reader.newAncestors(tag.commit()));
       }
-      long week = now.getEpochSecond() / ChronoUnit.WEEKS.getDuration().toSeconds();
       int sent =
-          sendCommits(reader, stored, onBranch, /* onDefaultBranch= */ true, week)
-              + sendCommits(reader, stored, onlyInTags, /* onDefaultBranch= */ false, week);
+          sendCommits(reader, stored, onBranch, /* onDefaultBranch= */ true)
+              + sendCommits(reader, stored, onlyInTags, /* onDefaultBranch= */ false);
       List<GitTag> newTags = tags.stream().filter(tag -> !stored.hasTag(tag)).toList();
       if (!newTags.isEmpty() || !stored.hasTip(git.tip())) {
         sendRefs(newTags, now.truncatedTo(ChronoUnit.MILLIS));
@@ -107,19 +106,9 @@ public final class GitImport {
     }
   }
 
-  /**
-   * Sends the missing commits, and returns their number.
-   *
-   * <p>Each event contains the week number, so that its id, a hash of the body, is never reused
-   * after the Flink job's 7 days of deduplication have passed. This matters for an import without
-   * access to ClickHouse, which sends all commits again.
-   */
+  /** Sends the missing commits, and returns their number. */
   private int sendCommits(
-      CommitReader reader,
-      StoredHistory stored,
-      List<ObjectId> commitIds,
-      boolean onDefaultBranch,
-      long week)
+      CommitReader reader, StoredHistory stored, List<ObjectId> commitIds, boolean onDefaultBranch)
       throws IOException {
     List<ObjectId> missing =
         commitIds.stream().filter(commit -> !stored.hasCommit(commit, onDefaultBranch)).toList();
@@ -130,10 +119,7 @@ public final class GitImport {
       for (ObjectId commit : batch) {
         commits.add(reader.read(commit, onDefaultBranch));
       }
-      send(
-          GitProvider.COMMITS,
-          commits,
-          part -> object("at", oldest(part), "week", week, "commits", part));
+      send(GitProvider.COMMITS, commits, part -> object("at", oldest(part), "commits", part));
       sent += batch.size();
     }
     return sent;

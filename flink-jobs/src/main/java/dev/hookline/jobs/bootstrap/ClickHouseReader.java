@@ -10,12 +10,22 @@ import java.io.IOException;
 import java.io.Serializable;
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import org.apache.flink.api.common.time.Deadline;
 import org.apache.flink.util.function.ThrowingConsumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Runs the job's own queries, each on a new connection. */
 public final class ClickHouseReader implements Serializable {
   private static final long serialVersionUID = 1L;
+
+  /** The server's default for {@code max_query_size}, in bytes. */
+  private static final int DEFAULT_MAX_QUERY_SIZE = 256 * 1024;
+
+  private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
+  private static final Logger LOG = LoggerFactory.getLogger(ClickHouseReader.class);
 
   private static final String IS_REPLICATED =
       """
@@ -32,6 +42,7 @@ public final class ClickHouseReader implements Serializable {
   private final String password;
   private final String database;
   private final Duration timeout;
+  private final Duration retryBudget;
 
   /** Creates a reader, without contacting ClickHouse. */
   public ClickHouseReader(JobConfig.ClickHouse server, Duration timeout) {
@@ -40,6 +51,7 @@ public final class ClickHouseReader implements Serializable {
     this.password = server.password().map(Secret::reveal).orElse("");
     this.database = server.database();
     this.timeout = timeout;
+    this.retryBudget = server.retryBudget();
   }
 
   /**
@@ -63,12 +75,36 @@ public final class ClickHouseReader implements Serializable {
     }
   }
 
+  /**
+   * Runs queries, and retries them for as long as the sinks would.
+   *
+   * @param subject what the queries read, for messages
+   */
+  <T> T retry(String subject, Callable<T> queries) throws IOException, InterruptedException {
+    Deadline deadline = Deadline.fromNow(retryBudget);
+    while (true) {
+      try {
+        return queries.call();
+      } catch (InterruptedException e) {
+        throw e;
+      } catch (Exception e) {
+        if (deadline.isOverdue()) {
+          throw new IOException("cannot read from ClickHouse " + subject, e);
+        }
+        LOG.warn("cannot read {}, retrying: {}", subject, e.toString());
+        Thread.sleep(RETRY_DELAY.toMillis());
+      }
+    }
+  }
+
   @SuppressWarnings("try") // Records.close() is declared to throw Exception
   void query(
       String sql, Map<String, Object> parameters, ThrowingConsumer<GenericRecord, Exception> action)
       throws Exception {
     // With wait_end_of_query, a failed query returns an error status instead of a truncated result.
     QuerySettings settings = new QuerySettings().serverSetting("wait_end_of_query", "1");
+    settings.serverSetting(
+        "max_query_size", Integer.toString(DEFAULT_MAX_QUERY_SIZE + sql.length()));
     try (Client client = connect();
         Records rows =
             client

@@ -2,17 +2,17 @@ package dev.hookline.jobs.bootstrap;
 
 import com.clickhouse.client.api.query.GenericRecord;
 import dev.hookline.jobs.JobConfig;
-import dev.hookline.jobs.dedup.FirstDelivery;
 import dev.hookline.jobs.metrics.HourTotals;
 import dev.hookline.jobs.metrics.PersonHour;
 import dev.hookline.jobs.rows.EncodedEvent;
+import dev.hookline.jobs.rows.EventRows;
 import dev.hookline.jobs.source.WebhookSource;
 import dev.hookline.provider.Metric;
 import java.time.Duration;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import org.apache.flink.api.common.functions.FilterFunction;
-import org.apache.flink.util.function.BiConsumerWithException;
 import org.apache.flink.util.function.SerializableSupplier;
 import org.apache.flink.util.function.ThrowingConsumer;
 
@@ -24,11 +24,9 @@ public final class ClickHouseState implements StoredState {
 
   private static final String FIRST_DELIVERIES =
       """
-      SELECT concat(org, ':', source, ':', event_id) AS identity,
-          toUnixTimestamp64Milli(received_at) AS received_ms,
-          reinterpretAsInt64(reverse(unhex(substring(content_hash, 1, 16)))) AS hash_prefix, hook_id
-      FROM normalized_events FINAL
-      WHERE received_at >= now64(3) - toIntervalSecond({ttl_seconds:UInt64})""";
+      SELECT %s FROM normalized_events
+      WHERE (received_ms >= {from:Int64} AND received_ms < {until:Int64}) OR payload_time = 0 OR event_time_source = 'future'"""
+          .formatted(FirstDeliveryFinder.COLUMNS);
 
   private static final String HOURS =
       """
@@ -40,6 +38,7 @@ public final class ClickHouseState implements StoredState {
       GROUP BY org, source, person_id, hour_ms""";
 
   private final ClickHouseReader reader;
+  private final FirstDeliveryFinder finder;
   private final SkipStoredEvents skipStored;
   private final SerializableSupplier<Duration> stateTtl;
   private final Duration lateness;
@@ -53,28 +52,37 @@ public final class ClickHouseState implements StoredState {
             .stateTtlFor(WebhookSource.inspector(config.kafka()), config.kafka().topic()));
   }
 
-  /** Creates a reader of the events that were received within the TTL. */
+  /** Creates a reader of the hours that an event received within the TTL can belong to. */
   public ClickHouseState(JobConfig config, SerializableSupplier<Duration> stateTtl) {
     JobConfig.ClickHouse server = config.clickhouse();
     this.reader = new ClickHouseReader(server, QUERY_TIMEOUT);
+    this.finder =
+        new FirstDeliveryFinder(
+            new ClickHouseReader(server, JobConfig.ClickHouse.REQUEST_TIMEOUT),
+            FirstDeliveryFinder.MAX_SCANNED_ROWS);
     this.skipStored = new SkipStoredEvents(server);
     this.stateTtl = stateTtl;
     this.lateness = config.windows().lateness();
   }
 
   @Override
-  public void forEachFirstDelivery(BiConsumerWithException<String, FirstDelivery, Exception> action)
+  public void forEachFirstDelivery(
+      long receivedFrom, long receivedUntil, ThrowingConsumer<Delivery, Exception> action)
       throws Exception {
+    reader.syncReplica(EventRows.TABLE);
     reader.query(
         FIRST_DELIVERIES,
-        Map.of("ttl_seconds", stateTtl.get().toSeconds()),
-        row ->
-            action.accept(
-                row.getString("identity"),
-                new FirstDelivery(
-                    row.getLong("received_ms"),
-                    row.getLong("hash_prefix"),
-                    row.getString("hook_id"))));
+        Map.of("from", receivedFrom, "until", receivedUntil),
+        row -> action.accept(FirstDeliveryFinder.toDelivery(row)));
+  }
+
+  @Override
+  public void findFirstDeliveries(
+      List<EncodedEvent> events, long receivedUntil, ThrowingConsumer<Delivery, Exception> action)
+      throws Exception {
+    for (Delivery delivery : finder.find(events, receivedUntil)) {
+      action.accept(delivery);
+    }
   }
 
   @Override

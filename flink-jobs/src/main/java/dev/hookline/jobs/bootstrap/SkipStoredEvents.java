@@ -8,7 +8,6 @@ import dev.hookline.jobs.rows.EncodedEvent;
 import dev.hookline.jobs.rows.EventRows;
 import dev.hookline.provider.NormalizedEvent.Receipt;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HexFormat;
@@ -16,7 +15,6 @@ import java.util.Map;
 import java.util.stream.LongStream;
 import org.apache.flink.api.common.functions.OpenContext;
 import org.apache.flink.api.common.functions.RichFilterFunction;
-import org.apache.flink.api.common.time.Deadline;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,7 +36,6 @@ final class SkipStoredEvents extends RichFilterFunction<EncodedEvent> {
   /** The number of offsets per partition whose rows are in memory at once, at 8 bytes each. */
   static final int PAGE_OFFSETS = 20_000;
 
-  private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
   private static final Logger LOG = LoggerFactory.getLogger(SkipStoredEvents.class);
 
   private static final String END_OFFSET =
@@ -58,12 +55,10 @@ final class SkipStoredEvents extends RichFilterFunction<EncodedEvent> {
           AND kafka_offset >= {from:Int64} AND kafka_offset < {until:Int64}""";
 
   private final ClickHouseReader reader;
-  private final Duration retryBudget;
   private transient Map<Integer, StoredPartition> partitions;
 
   SkipStoredEvents(JobConfig.ClickHouse server) {
     this.reader = new ClickHouseReader(server, JobConfig.ClickHouse.REQUEST_TIMEOUT);
-    this.retryBudget = server.retryBudget();
   }
 
   @Override
@@ -110,25 +105,16 @@ final class SkipStoredEvents extends RichFilterFunction<EncodedEvent> {
             "partition", from.kafkaPartition(),
             "from", from.kafkaOffset(),
             "until", from.kafkaOffset() + PAGE_OFFSETS);
-    Deadline deadline = Deadline.fromNow(retryBudget);
-    while (true) {
-      try {
-        if (partitions.isEmpty()) {
-          reader.syncReplica(EventRows.TABLE);
-        }
-        LongStream.Builder values = LongStream.builder();
-        reader.query(sql, parameters, row -> values.add(row.getLong(1)));
-        return values.build().sorted().toArray();
-      } catch (InterruptedException e) {
-        throw e;
-      } catch (Exception e) {
-        if (deadline.isOverdue()) {
-          throw new IOException("cannot read from ClickHouse which events are already stored", e);
-        }
-        LOG.warn("cannot read which events are already stored, retrying: {}", e.toString());
-        Thread.sleep(RETRY_DELAY.toMillis());
-      }
-    }
+    return reader.retry(
+        "which events are already stored",
+        () -> {
+          if (partitions.isEmpty()) {
+            reader.syncReplica(EventRows.TABLE);
+          }
+          LongStream.Builder values = LongStream.builder();
+          reader.query(sql, parameters, row -> values.add(row.getLong(1)));
+          return values.build().sorted().toArray();
+        });
   }
 
   /** The rows of a Kafka partition, whose events arrive in the order of their offsets. */

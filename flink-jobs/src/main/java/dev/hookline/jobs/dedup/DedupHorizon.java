@@ -7,7 +7,8 @@ import java.time.Duration;
 import org.apache.flink.util.function.SerializableSupplier;
 
 /**
- * How long duplicates are detected, and the state TTL that this requires.
+ * How long a duplicate is detected even if it has another time than the first delivery, and the
+ * state TTL that this requires.
  *
  * <p>A duplicate must be dropped if it was received within the horizon after the first delivery.
  * The TTL has to be longer than the horizon, because it runs in processing time and the job may
@@ -16,7 +17,7 @@ import org.apache.flink.util.function.SerializableSupplier;
  * horizon + retention + segment apart, and state with that TTL still exists when the duplicate is
  * read.
  *
- * @param horizon how long after the first delivery a duplicate is detected
+ * @param horizon how long after the first delivery the state detects a duplicate
  * @param stateTtl the minimum time that the state is kept after it was written, in processing time
  */
 public record DedupHorizon(Duration horizon, Duration stateTtl) implements Serializable {

@@ -1,15 +1,14 @@
 package dev.hookline.jobs.dedup;
 
-import dev.hookline.jobs.bootstrap.Bootstrappable;
-import dev.hookline.jobs.bootstrap.StoredState;
 import dev.hookline.jobs.reject.Reject;
 import dev.hookline.jobs.rows.EncodedEvent;
+import dev.hookline.provider.EventTimeSource;
 import dev.hookline.provider.NormalizedEvent;
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.function.Predicate;
 import org.apache.flink.api.common.functions.OpenContext;
 import org.apache.flink.api.common.state.ListState;
 import org.apache.flink.api.common.state.ListStateDescriptor;
@@ -23,7 +22,6 @@ import org.apache.flink.api.common.typeinfo.Types;
 import org.apache.flink.metrics.Counter;
 import org.apache.flink.runtime.state.FunctionInitializationContext;
 import org.apache.flink.runtime.state.FunctionSnapshotContext;
-import org.apache.flink.streaming.api.TimerService;
 import org.apache.flink.streaming.api.checkpoint.CheckpointedFunction;
 import org.apache.flink.streaming.api.functions.KeyedProcessFunction;
 import org.apache.flink.util.Collector;
@@ -35,24 +33,19 @@ import org.apache.flink.util.function.SerializableSupplier;
  * deliveries of an event have the same Kafka key, so they are in the same partition, and the same
  * one comes first in every replay.
  *
- * <p>A duplicate that was received within the horizon is always detected; see {@link DedupHorizon}.
- * A later one is dropped too, as long as the state still exists. Once the state has expired, the
- * duplicate becomes a second row with a lower version. FINAL keeps only the first row, provided
- * that both have the same type and time, which are part of the sorting key. Hourly windows do not
- * change, because they close before the horizon ends, so the duplicate counts as late.
+ * <p>An identity expires after the state TTL, so that the state does not grow with the history.
+ * {@link DeduplicationOperator} then recognises a duplicate by its old time, and loads the identity
+ * again. That is not possible if the payload has no time, or had one in the future, so such an
+ * identity never expires.
  *
  * <p>If the same webhook sends a different body under the same identity, that is a conflict: the
  * first delivery counts, and the later one is rejected. A different body is an ordinary duplicate
  * in two cases. Either the record says that the sender changes the body when it retries, or the
  * body comes from another webhook (a form webhook and a JSON webhook send different bytes for the
  * same event).
- *
- * <p>The state TTL starts when the first delivery is written. Duplicates do not extend it, so a
- * sender that repeats an event forever cannot keep the state alive. Expired state is never
- * returned.
  */
 public final class DropDuplicates extends KeyedProcessFunction<String, EncodedEvent, EncodedEvent>
-    implements Bootstrappable<String>, CheckpointedFunction {
+    implements CheckpointedFunction {
   private static final long serialVersionUID = 1L;
 
   /** Metric: dropped duplicates. The count is checkpointed, so it survives a restart. */
@@ -66,9 +59,11 @@ public final class DropDuplicates extends KeyedProcessFunction<String, EncodedEv
 
   private static final long CLEANUP_QUERY_TIME_AFTER_ENTRIES = 10_000;
 
-  private final SerializableSupplier<Duration> stateTtl;
+  private final SerializableSupplier<Duration> stateTtlAtStart;
   private final OutputTag<Reject> rejects;
+  private transient Duration stateTtl;
   private transient ValueState<FirstDelivery> firstDeliveries;
+  private transient ValueState<FirstDelivery> permanentDeliveries;
   private transient ListState<Long> droppedState;
   private transient Counter droppedTotal;
   private transient Counter conflictTotal;
@@ -80,7 +75,7 @@ public final class DropDuplicates extends KeyedProcessFunction<String, EncodedEv
    * @param rejects the side output for conflicts
    */
   public DropDuplicates(SerializableSupplier<Duration> stateTtl, OutputTag<Reject> rejects) {
-    this.stateTtl = stateTtl;
+    this.stateTtlAtStart = stateTtl;
     this.rejects = rejects;
   }
 
@@ -101,27 +96,40 @@ public final class DropDuplicates extends KeyedProcessFunction<String, EncodedEv
 
   @Override
   public void open(OpenContext context) {
+    stateTtl = stateTtlAtStart.get();
     ValueStateDescriptor<FirstDelivery> descriptor =
         new ValueStateDescriptor<>(STATE, TypeInformation.of(FirstDelivery.class));
     descriptor.enableTimeToLive(
-        StateTtlConfig.newBuilder(stateTtl.get())
+        StateTtlConfig.newBuilder(stateTtl)
             .setUpdateType(UpdateType.OnCreateAndWrite)
             .setStateVisibility(StateVisibility.NeverReturnExpired)
             .cleanupInRocksdbCompactFilter(CLEANUP_QUERY_TIME_AFTER_ENTRIES)
             .build());
     firstDeliveries = getRuntimeContext().getState(descriptor);
+    permanentDeliveries =
+        getRuntimeContext()
+            .getState(
+                new ValueStateDescriptor<>(
+                    "permanent-first-delivery", TypeInformation.of(FirstDelivery.class)));
     conflictTotal = getRuntimeContext().getMetricGroup().counter(CONFLICT_COUNTER);
   }
 
-  @Override
-  public void bootstrap(StoredState stored, Predicate<String> selectKey, TimerService timers)
-      throws Exception {
-    stored.forEachFirstDelivery(
-        (identity, delivery) -> {
-          if (selectKey.test(identity)) {
-            firstDeliveries.update(delivery);
-          }
-        });
+  /** Returns the state TTL of this run of the task. */
+  Duration stateTtl() {
+    return stateTtl;
+  }
+
+  /**
+   * Stores the first delivery of the current key.
+   *
+   * @param payloadTime epoch millis; 0 if the payload has no time
+   */
+  void remember(FirstDelivery delivery, long payloadTime) throws IOException {
+    boolean isPermanent =
+        payloadTime == 0
+            || EventTimeSource.isFuture(
+                Instant.ofEpochMilli(payloadTime), Instant.ofEpochMilli(delivery.receivedAt()));
+    (isPermanent ? permanentDeliveries : firstDeliveries).update(delivery);
   }
 
   @Override
@@ -130,9 +138,14 @@ public final class DropDuplicates extends KeyedProcessFunction<String, EncodedEv
     NormalizedEvent.Receipt receipt = event.receipt();
     FirstDelivery firstDelivery = firstDeliveries.value();
     if (firstDelivery == null) {
-      firstDeliveries.update(
+      // Even for an event with a time, because a source's description can change.
+      firstDelivery = permanentDeliveries.value();
+    }
+    if (firstDelivery == null) {
+      remember(
           new FirstDelivery(
-              receipt.receivedAt().toEpochMilli(), hashPrefix(receipt), receipt.hookId()));
+              receipt.receivedAt().toEpochMilli(), hashPrefix(receipt), receipt.hookId()),
+          event.payloadTime());
       out.collect(event);
     } else if (isConflict(firstDelivery, receipt)) {
       conflictTotal.inc();

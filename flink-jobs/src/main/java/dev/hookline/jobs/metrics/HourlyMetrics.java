@@ -2,7 +2,6 @@ package dev.hookline.jobs.metrics;
 
 import dev.hookline.contract.RejectReason;
 import dev.hookline.contract.Topics;
-import dev.hookline.jobs.bootstrap.Bootstrappable;
 import dev.hookline.jobs.bootstrap.StoredState;
 import dev.hookline.jobs.reject.Reject;
 import dev.hookline.provider.Lateness;
@@ -41,8 +40,7 @@ import org.apache.flink.util.OutputTag;
  * the watermark does not survive a restart.
  */
 public final class HourlyMetrics
-    extends KeyedProcessFunction<Tuple3<String, String, String>, Contribution, PersonHour>
-    implements Bootstrappable<Tuple3<String, String, String>> {
+    extends KeyedProcessFunction<Tuple3<String, String, String>, Contribution, PersonHour> {
   private static final long serialVersionUID = 1L;
 
   /** Metric: contributions that arrived after their hour's state was removed. */
@@ -94,8 +92,7 @@ public final class HourlyMetrics
    * Loads the totals of the stored events. Every hour is emitted again, because the previous job
    * may have ended before it wrote that hour's last change.
    */
-  @Override
-  public void bootstrap(
+  void bootstrap(
       StoredState stored, Predicate<Tuple3<String, String, String>> selectKey, TimerService timers)
       throws Exception {
     stored.forEachHour(

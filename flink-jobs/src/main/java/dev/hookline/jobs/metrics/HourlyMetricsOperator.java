@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.apache.flink.api.java.tuple.Tuple3;
 import org.apache.flink.runtime.state.VoidNamespace;
+import org.apache.flink.streaming.api.SimpleTimerService;
 import org.apache.flink.streaming.api.operators.InternalTimerService;
 
 /**
@@ -18,8 +19,7 @@ import org.apache.flink.streaming.api.operators.InternalTimerService;
  * person's changed hours would otherwise not be emitted until the clock reaches the timer's time.
  */
 public final class HourlyMetricsOperator
-    extends BootstrapOperator<
-        Tuple3<String, String, String>, Contribution, PersonHour, HourlyMetrics> {
+    extends BootstrapOperator<Tuple3<String, String, String>, Contribution, PersonHour> {
   private static final long serialVersionUID = 1L;
 
   /**
@@ -30,8 +30,20 @@ public final class HourlyMetricsOperator
 
   private record Timer(Object key, long time) {}
 
+  private final HourlyMetrics function;
+  private final StoredState stored;
+
   public HourlyMetricsOperator(HourlyMetrics function, StoredState stored) {
-    super(function, stored);
+    super(function);
+    this.function = function;
+    this.stored = stored;
+  }
+
+  @Override
+  protected void bootstrap(boolean restored) throws Exception {
+    if (!restored) {
+      function.bootstrap(stored, this::selectKey, new SimpleTimerService(timers()));
+    }
   }
 
   @Override
@@ -47,7 +59,7 @@ public final class HourlyMetricsOperator
   private void fireFutureTimers() throws Exception {
     InternalTimerService<VoidNamespace> timers = timers();
     long now = timers.currentProcessingTime();
-    long latest = ((HourlyMetrics) userFunction).nextFiring(now);
+    long latest = function.nextFiring(now);
     List<Timer> future = new ArrayList<>();
     timers.forEachProcessingTimeTimer(
         (namespace, time) -> {

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * enabled.
  *
  * @param identity the deduplication key: {@code org:source:eventId}
+ * @param payloadTime the time in the payload, in epoch millis; 0 if it has none
  * @param month the partition of the row, such as 202511
  * @param row the row of {@code normalized_events}
  * @param contribution null if the hourly windows do not count the event
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 public record EncodedEvent(
     String identity,
     Receipt receipt,
+    long payloadTime,
     int month,
     byte[] row,
     List<ObjectRow> objects,
@@ -34,6 +36,15 @@ public record EncodedEvent(
 
   /** A row of an object table. */
   public record ObjectRow(String table, byte[] row) {}
+
+  /** Returns roughly how many bytes of memory the event takes. */
+  public long size() {
+    long size = row.length + (differingBody == null ? 0L : differingBody.length);
+    for (ObjectRow object : objects) {
+      size += object.row().length;
+    }
+    return size;
+  }
 
   /** Passes the row of {@code normalized_events} to its sink. */
   public void write(RowWriter writer) {

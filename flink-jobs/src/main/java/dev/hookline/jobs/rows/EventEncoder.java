@@ -69,6 +69,7 @@ public final class EventEncoder {
     return new EncodedEvent(
         event.identity().toString(),
         event.receipt(),
+        event.time().payloadTime().toEpochMilli(),
         EventRows.partition(event),
         row,
         objects,

@@ -8,7 +8,6 @@ import dev.hookline.contract.RejectReason;
 import dev.hookline.jobs.MetricsEnvironment;
 import dev.hookline.jobs.TestEvent;
 import dev.hookline.jobs.bootstrap.StoredState;
-import dev.hookline.jobs.dedup.FirstDelivery;
 import dev.hookline.jobs.reject.Reject;
 import dev.hookline.provider.Lateness;
 import dev.hookline.provider.Metric;
@@ -25,7 +24,6 @@ import org.apache.flink.runtime.checkpoint.OperatorSubtaskState;
 import org.apache.flink.streaming.runtime.streamrecord.StreamRecord;
 import org.apache.flink.streaming.util.KeyedOneInputStreamOperatorTestHarness;
 import org.apache.flink.util.OutputTag;
-import org.apache.flink.util.function.BiConsumerWithException;
 import org.apache.flink.util.function.ThrowingConsumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -210,10 +208,6 @@ class HourlyMetricsTest {
   }
 
   private record StoredHours(List<PersonHour> hours) implements StoredState {
-    @Override
-    public void forEachFirstDelivery(
-        BiConsumerWithException<String, FirstDelivery, Exception> action) {}
-
     @Override
     public void forEachHour(ThrowingConsumer<PersonHour, Exception> action) throws Exception {
       for (PersonHour hour : hours) {

@@ -11,9 +11,6 @@ import java.time.Duration;
  */
 public record ClaimTtls(Duration pending, Duration done) {
 
-  /**
-   * 30 s for a pending claim, and 7 days for a completed one, which matches the job's default
-   * deduplication horizon.
-   */
+  /** 30 s for a pending claim, and 7 days for a completed one. */
   public static final ClaimTtls DEFAULT = new ClaimTtls(Duration.ofSeconds(30), Duration.ofDays(7));
 }

@@ -7,14 +7,12 @@ import dev.hookline.jobs.WebhookPipeline;
 import dev.hookline.jobs.WebhookSinks;
 import dev.hookline.jobs.bootstrap.StoredState;
 import dev.hookline.jobs.dedup.FirstDelivery;
-import dev.hookline.jobs.metrics.PersonHour;
 import dev.hookline.jobs.source.WebhookSource;
 import dev.hookline.provider.WebhookNormalizer;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.Random;
 import org.apache.flink.streaming.api.environment.StreamExecutionEnvironment;
-import org.apache.flink.util.function.BiConsumerWithException;
 import org.apache.flink.util.function.ThrowingConsumer;
 
 /** The Flink job with generated deduplication state. Its main method runs in the JobManager. */
@@ -45,19 +43,18 @@ public final class LargeStateJob {
   private record RandomState(int identities) implements StoredState {
     @Override
     public void forEachFirstDelivery(
-        BiConsumerWithException<String, FirstDelivery, Exception> action) throws Exception {
+        long receivedFrom, long receivedUntil, ThrowingConsumer<Delivery, Exception> action)
+        throws Exception {
+      long now = System.currentTimeMillis();
       Random random = new Random(1);
       for (int i = 0; i < identities; i++) {
         String id =
             HexFormat.of().toHexDigits(random.nextLong())
                 + HexFormat.of().toHexDigits(random.nextLong());
         action.accept(
-            "acme:custom-backend:" + id,
-            new FirstDelivery(System.currentTimeMillis(), random.nextLong(), ""));
+            new Delivery(
+                "acme:custom-backend:" + id, now, new FirstDelivery(now, random.nextLong(), "")));
       }
     }
-
-    @Override
-    public void forEachHour(ThrowingConsumer<PersonHour, Exception> action) {}
   }
 }
