@@ -71,7 +71,8 @@ public final class CodecResolver {
     return switch (parsed.name()) {
       case "JSON" -> true;
       case "SimpleAggregateFunction" -> containsJson(parsed.arguments().get(1));
-      case "Array", "Map" -> parsed.arguments().stream().anyMatch(CodecResolver::containsJson);
+      case "Nullable", "Array", "Map" ->
+          parsed.arguments().stream().anyMatch(CodecResolver::containsJson);
       case "Tuple", "Nested" ->
           parsed.arguments().stream()
               .anyMatch(argument -> containsJson(ParsedType.element(argument).type()));
@@ -134,10 +135,7 @@ public final class CodecResolver {
 
   private static ValueCodec nullable(ParsedType parsed, RowBuffer row) {
     String inner = argument(parsed, 0, 1);
-    rejectNested(
-        parsed,
-        inner,
-        List.of("Nullable", "Array", "Map", "Tuple", "Nested", "LowCardinality", "JSON"));
+    rejectNested(parsed, inner, List.of("Nullable", "Array", "Map", "Nested", "LowCardinality"));
     return new CompositeCodecs.NullableCodec(codec(inner, row));
   }
 

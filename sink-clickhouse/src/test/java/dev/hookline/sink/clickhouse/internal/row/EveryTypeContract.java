@@ -154,6 +154,8 @@ abstract class EveryTypeContract {
                 List.of(List.of(1, Map.of("k", 2))),
                 "[(1,{'k':2})]"),
             new Case("JSON", " {\"a\" : {\"b\":[1,\"x\"]}} ", "{\"a\":{\"b\":[1,\"x\"]}}"),
+            new Case("Nullable(JSON)", null, null),
+            new Case("Nullable(JSON(a UInt8))", "{\"a\":1}", "{\"a\":1}"),
             new Case("Time", LocalTime.MAX, "23:59:59"),
             new Case("Time64(3)", LocalTime.MAX, "23:59:59.999"),
             new Case("Nullable(Time64(9))", LocalTime.MAX, "23:59:59.999999999"),
@@ -198,6 +200,25 @@ abstract class EveryTypeContract {
     if (!valid.isEmpty()) {
       String name = write(List.of("JSON"), valid);
       assertThat(server.number("SELECT count() FROM $db." + name)).isEqualTo(valid.size());
+    }
+  }
+
+  /** Each has its own table, because another JSON column would make the server read it as text. */
+  @Example
+  void writesANullableJsonInsideEachType() throws Exception {
+    String json = "{\"a\":1}";
+    List<Case> cases =
+        List.of(
+            new Case("Nullable(JSON)", json, json),
+            new Case("Array(Nullable(JSON))", Arrays.asList(null, json), "[null," + json + "]"),
+            new Case("Map(String, Nullable(JSON))", Map.of("k", json), "{\"k\":" + json + "}"),
+            new Case("Tuple(j Nullable(JSON))", List.of(json), "{\"j\":" + json + "}"));
+    for (Case each : cases) {
+      String name = write(List.of(each.type()), List.of(List.of(each.value())));
+
+      assertThat(server.rows("SELECT toJSONString(c0) FROM $db." + name).get(0).getString(1))
+          .as(each.type())
+          .isEqualTo(each.text());
     }
   }
 

@@ -186,7 +186,6 @@ class RowEncoderTest {
         "JSON(a Date)              | does not support 'a Date'",
         "Tuple                     | Tuple needs at least one element",
         "Map(Nullable(String), Int8) | ClickHouse has no Map of Nullable(String)",
-        "Nullable(Tuple(String))   | ClickHouse has no Nullable of Tuple(String)",
         "LowCardinality(Nullable(Decimal(9, 2))) | ClickHouse has no LowCardinality of Decimal",
         "String(3)                 | is not supported",
         "Nullable(Array(String))   | ClickHouse has no Nullable of Array(String)",
