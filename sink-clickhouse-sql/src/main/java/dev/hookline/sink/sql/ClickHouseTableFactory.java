@@ -48,11 +48,15 @@ public final class ClickHouseTableFactory
     DeclaredTable declared = DeclaredTable.of(context.getCatalogTable().getResolvedSchema());
     try {
       StoredTable stored =
-          StoredTable.read(options.connection(), options.target(declared.suggestedSchema()));
+          StoredTable.read(options.connections(), options.target(declared.suggestedSchema()));
       TableMapping mapping =
           new TableMapping(
-              declared, stored, helper.getOptions().getOptional(ConnectorOptions.PARTITION_COLUMN));
+              declared,
+              stored,
+              helper.getOptions().getOptional(ConnectorOptions.PARTITION_COLUMN),
+              helper.getOptions().get(ConnectorOptions.RESET_COLUMNS));
       mapping.validate();
+      mapping.omittedColumns().validatePlan(context.getConfiguration());
       mapping.sink(options.builder()).validateTarget();
       return new ClickHouseTableSink(options, mapping, Clock.systemUTC());
     } catch (TargetValidationException e) {
@@ -61,7 +65,7 @@ public final class ClickHouseTableFactory
       // Omit the cause, because Flink's SQL client would show it instead of this message.
       throw new ValidationException(
           "the table's definition cannot be read from %s: %s. Check 'url', 'username', 'password' and 'database-name'"
-              .formatted(options.connection().addresses(), e.getMessage()));
+              .formatted(helper.getOptions().get(ConnectorOptions.URL), e.getMessage()));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new ValidationException("the validation of the table was interrupted", e);

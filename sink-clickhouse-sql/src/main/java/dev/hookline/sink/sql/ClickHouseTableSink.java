@@ -26,7 +26,8 @@ record ClickHouseTableSink(ConnectorOptions options, TableMapping mapping, Clock
   public ChangelogMode getChangelogMode(ChangelogMode requested) {
     if (mapping.declared().hasPrimaryKey()) {
       // Not ChangelogMode.upsert(), because since Flink 2.1 it allows deletes that carry only the
-      // key columns.
+      // key columns. Flink would then drop the operator that completes them, and with it the values
+      // that a TTL or a view needs.
       return ChangelogMode.newBuilder()
           .addContainedKind(RowKind.INSERT)
           .addContainedKind(RowKind.UPDATE_AFTER)
@@ -112,7 +113,8 @@ record ClickHouseTableSink(ConnectorOptions options, TableMapping mapping, Clock
     DataStream<RowData> changes = input.keyBy(new EncodedKeySelector(mapping.primaryKey()));
     if (mapping.positionFields().length > 0) {
       MovedRowDeleter moves =
-          new MovedRowDeleter(mapping.declared().type(), mapping.positionFields(), context);
+          new MovedRowDeleter(
+              mapping, options.values().get(ConnectorOptions.SKIP_INVALID_ROWS), context);
       changes =
           changes
               .flatMap(moves, input.getType())
@@ -122,7 +124,7 @@ record ClickHouseTableSink(ConnectorOptions options, TableMapping mapping, Clock
     }
     return changes
         .map(
-            new RowVersionAppender(clock),
+            new RowVersionAppender(clock, mapping.omittedColumns()),
             context.<RowData>createTypeInformation(mapping.writtenType()))
         .uid(options.uid() + "-versions")
         .name("Row versions")

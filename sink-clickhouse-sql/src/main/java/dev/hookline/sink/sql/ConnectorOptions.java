@@ -9,6 +9,7 @@ import dev.hookline.sink.clickhouse.TableSchema;
 import dev.hookline.sink.clickhouse.internal.settings.ConnectionSettings;
 import dev.hookline.sink.clickhouse.internal.settings.HiddenPassword;
 import dev.hookline.sink.clickhouse.internal.settings.TargetTable;
+import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -58,6 +59,8 @@ record ConnectorOptions(ReadableConfig values) {
       key("sink.partition-column").stringType().noDefaultValue();
   static final ConfigOption<List<String>> STRICT_VIEWS =
       key("sink.strict-views").stringType().asList().noDefaultValue();
+  static final ConfigOption<List<String>> RESET_COLUMNS =
+      key("sink.reset-columns").stringType().asList().defaultValues();
   static final ConfigOption<Boolean> SKIP_INVALID_ROWS =
       key("sink.skip-invalid-rows").booleanType().defaultValue(false);
   static final ConfigOption<String> REJECTED_BLOCKS =
@@ -84,6 +87,7 @@ record ConnectorOptions(ReadableConfig values) {
           MAX_BLOCK_FILES,
           PARTITION_COLUMN,
           STRICT_VIEWS,
+          RESET_COLUMNS,
           SKIP_INVALID_ROWS,
           REJECTED_BLOCKS,
           SERVER_SETTINGS);
@@ -97,16 +101,20 @@ record ConnectorOptions(ReadableConfig values) {
         + values.getOptional(UID).orElse(values.get(DATABASE) + "." + values.get(TABLE));
   }
 
-  /** Returns the connection to the first shard. */
-  ConnectionSettings connection() {
+  /** Returns the connection to each shard. */
+  List<ConnectionSettings> connections() {
     if (!Stream.of(values.get(URL).split("[,;]", -1))
         .allMatch(url -> url.strip().matches("https?://[^@/?]+:\\d+/?"))) {
       throw new ValidationException(
           "'url' must be like http://host:8123 or https://host:8443, with commas between replicas and"
               + " semicolons between shards. The database and the user have options of their own");
     }
+    return ConnectionSettings.parseShards(values.get(URL)).stream().map(this::connection).toList();
+  }
+
+  private ConnectionSettings connection(List<URI> replicas) {
     return new ConnectionSettings(
-        ConnectionSettings.parseShards(values.get(URL)).get(0),
+        replicas,
         values.get(USER),
         new HiddenPassword(values.get(PASSWORD)),
         values.get(REQUEST_TIMEOUT),

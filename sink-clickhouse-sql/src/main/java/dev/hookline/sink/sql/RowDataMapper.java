@@ -5,7 +5,9 @@ import dev.hookline.sink.clickhouse.InvalidRowException;
 import dev.hookline.sink.clickhouse.RowMapper;
 import dev.hookline.sink.clickhouse.RowWriter;
 import dev.hookline.sink.clickhouse.TableSchema;
+import dev.hookline.sink.clickhouse.internal.row.RowEncoder;
 import java.time.ZoneId;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.UnaryOperator;
@@ -14,6 +16,7 @@ import org.apache.flink.table.data.RowData.FieldGetter;
 import org.apache.flink.table.data.StringData;
 import org.apache.flink.table.data.TimestampData;
 import org.apache.flink.table.types.logical.RowType;
+import org.jspecify.annotations.Nullable;
 
 /** Writes the fields of a Flink row into the columns of the same names. */
 final class RowDataMapper implements RowMapper<RowData> {
@@ -25,6 +28,7 @@ final class RowDataMapper implements RowMapper<RowData> {
   private final TableSchema schema;
   private final ZoneId serverZone;
   private transient Field[] fields;
+  private transient @Nullable RowEncoder<RowData> encoder;
 
   RowDataMapper(RowType type, TableSchema schema, ZoneId serverZone) {
     this.type = type;
@@ -34,6 +38,29 @@ final class RowDataMapper implements RowMapper<RowData> {
 
   TableSchema schema() {
     return schema;
+  }
+
+  /** Returns a mapper that writes only one column of the same rows. */
+  RowDataMapper forColumn(Column column) {
+    return new RowDataMapper(type, TableSchema.of(column), serverZone);
+  }
+
+  /** Whether the row has null for all columns of this mapper. */
+  boolean isNull(RowData row) {
+    return Arrays.stream(fields()).allMatch(field -> field.getter().getFieldOrNull(row) == null);
+  }
+
+  /** Whether the columns of this mapper can hold the row's values. */
+  boolean accepts(RowData row) {
+    if (encoder == null) {
+      encoder = new RowEncoder<>(schema, this);
+    }
+    try {
+      encoder.encode(row);
+      return true;
+    } catch (InvalidRowException e) {
+      return false;
+    }
   }
 
   @Override

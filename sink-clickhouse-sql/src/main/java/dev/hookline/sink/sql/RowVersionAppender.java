@@ -26,11 +26,13 @@ final class RowVersionAppender implements MapFunction<RowData, RowData>, Checkpo
   @SuppressWarnings("serial") // Java's clocks are serializable
   private final Clock clock;
 
+  private final OmittedColumns omittedColumns;
   private transient ListState<Long> state;
   private transient long lastVersion;
 
-  RowVersionAppender(Clock clock) {
+  RowVersionAppender(Clock clock, OmittedColumns omittedColumns) {
     this.clock = clock;
+    this.omittedColumns = omittedColumns;
   }
 
   /**
@@ -44,11 +46,13 @@ final class RowVersionAppender implements MapFunction<RowData, RowData>, Checkpo
   @Override
   public RowData map(RowData change) {
     lastVersion = Math.max(lastVersion + 1, clock.millis() * 1_000_000);
-    return new JoinedRowData(change, GenericRowData.of(lastVersion, isRetraction(change)));
+    return new JoinedRowData(
+        change.getRowKind(), change, GenericRowData.of(lastVersion, isRetraction(change)));
   }
 
   @Override
   public void initializeState(FunctionInitializationContext context) throws Exception {
+    omittedColumns.validateStart(context.getOperatorStateStore());
     state =
         context
             .getOperatorStateStore()

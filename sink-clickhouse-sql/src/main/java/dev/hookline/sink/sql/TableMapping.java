@@ -22,8 +22,13 @@ import org.apache.flink.table.types.logical.RowType.RowField;
  *
  * @param partitionColumn the column whose value identifies a row's partition; written only if the
  *     ClickHouse table has it
+ * @param resetColumns the ClickHouse columns that the user allows an update to reset
  */
-record TableMapping(DeclaredTable declared, StoredTable stored, Optional<String> partitionColumn) {
+record TableMapping(
+    DeclaredTable declared,
+    StoredTable stored,
+    Optional<String> partitionColumn,
+    List<String> resetColumns) {
   /**
    * Validates the Flink types and the primary key, which the sink's own check does not know about.
    */
@@ -83,8 +88,16 @@ record TableMapping(DeclaredTable declared, StoredTable stored, Optional<String>
           "column '%s' is missing: ALTER TABLE %s ADD COLUMN %s"
               .formatted(name, stored.name(), definition));
     }
+    Column column;
     try {
-      new ValueConverters(stored.serverZone()).of(field.getType(), Column.of(name, type).type());
+      column = Column.of(name, type);
+    } catch (IllegalArgumentException e) {
+      return Optional.of(
+          "%s. Leave the column out of Flink's table, or ALTER TABLE %s MODIFY COLUMN %s"
+              .formatted(e.getMessage(), stored.name(), definition));
+    }
+    try {
+      new ValueConverters(stored.serverZone()).of(field.getType(), column.type());
       return Optional.empty();
     } catch (IllegalArgumentException e) {
       return Optional.of(
@@ -117,6 +130,18 @@ record TableMapping(DeclaredTable declared, StoredTable stored, Optional<String>
     return Optional.empty();
   }
 
+  /** Returns the columns that an update would reset, although the user has not accepted that. */
+  OmittedColumns omittedColumns() {
+    List<String> omitted = new ArrayList<>();
+    if (declared.hasPrimaryKey()) {
+      omitted.addAll(stored.columnsWithoutDefault());
+      omitted.removeAll(writtenType().getFieldNames());
+      omitted.remove(TableSchema.INGEST_BLOCK);
+      omitted.removeAll(resetColumns);
+    }
+    return new OmittedColumns(stored.name(), omitted);
+  }
+
   /**
    * The type of the sink's input. With a primary key, it ends with the version and the deletion
    * flag.
@@ -134,16 +159,20 @@ record TableMapping(DeclaredTable declared, StoredTable stored, Optional<String>
   ClickHouseSink<RowData> sink(ClickHouseSinkBuilder<RowData> builder) {
     partitionColumn.ifPresent(
         column -> {
-          Column key =
-              DeclaredTable.suggestedColumn(
-                  declared.type().getFields().get(declared.type().getFieldIndex(column)));
           RowDataMapper values =
-              new RowDataMapper(writtenType(), TableSchema.of(key), stored.serverZone());
+              new RowDataMapper(
+                  writtenType(), TableSchema.of(suggestedColumn(column)), stored.serverZone());
           builder.partitionedBy(stored.partitionKey(), new EncodedKeySelector(values)::getKey);
         });
     RowDataMapper row =
         mapper(writtenType().getFieldNames().stream().filter(this::isWritten).toList());
-    return builder.schema(row.schema()).rowMapper(row).build();
+    return builder
+        .schema(row.schema())
+        .rowMapper(
+            declared.hasPrimaryKey()
+                ? new ChangeMapper(row, declared.primaryKey(), ttlRequirement())
+                : row)
+        .build();
   }
 
   /**
@@ -159,16 +188,58 @@ record TableMapping(DeclaredTable declared, StoredTable stored, Optional<String>
    * order.
    */
   int[] positionFields() {
+    return positionColumns().stream().mapToInt(declared.type()::getFieldIndex).toArray();
+  }
+
+  private List<String> positionColumns() {
     return Stream.concat(stored.keyColumns().stream(), partitionColumn.stream())
         .distinct()
         .filter(column -> !declared.primaryKey().contains(column))
-        .mapToInt(declared.type()::getFieldIndex)
-        .toArray();
+        .toList();
+  }
+
+  /** What the delete of a key must carry if the job does not know the key's position. */
+  DeleteRequirement positionRequirement() {
+    return requirement(
+        positionColumns(),
+        declared.primaryKey(),
+        "which the table's ORDER BY, PARTITION BY or sharding key uses, and the job has no row with that key in its state."
+            + " A table whose keys use only the PRIMARY KEY %s needs no such value"
+                .formatted(declared.primaryKey()));
+  }
+
+  /** What each delete must carry, so that its row does not expire before the row that it hides. */
+  private DeleteRequirement ttlRequirement() {
+    List<String> known =
+        Stream.concat(declared.primaryKey().stream(), positionColumns().stream()).toList();
+    return requirement(
+        stored.ttlColumns(),
+        known,
+        "which the table's TTL uses, so the delete could expire before its row, which would then reappear."
+            + " A COALESCE in the query can supply a time that is later than that of any row");
+  }
+
+  private DeleteRequirement requirement(List<String> needed, List<String> known, String reason) {
+    List<String> values = new ArrayList<>(declared.type().getFieldNames());
+    values.removeAll(known);
+    return new DeleteRequirement(
+        primaryKey(),
+        needed.stream().filter(values::contains).map(name -> mapper(List.of(name))).toList(),
+        values.stream().map(declared.type()::getFieldIndex).toList(),
+        reason);
   }
 
   private RowDataMapper mapper(List<String> names) {
-    List<Column> columns =
-        names.stream().map(name -> Column.of(name, stored.types().get(name))).toList();
+    List<Column> columns = names.stream().map(this::column).toList();
     return new RowDataMapper(writtenType(), new TableSchema(columns), stored.serverZone());
+  }
+
+  private Column column(String name) {
+    return isWritten(name) ? Column.of(name, stored.types().get(name)) : suggestedColumn(name);
+  }
+
+  private Column suggestedColumn(String name) {
+    return DeclaredTable.suggestedColumn(
+        declared.type().getFields().get(declared.type().getFieldIndex(name)));
   }
 }

@@ -97,6 +97,19 @@ class ChangelogIT {
   }
 
   @Test
+  void aColumnThatIsAddedUnderTheJobStopsNeitherAFailoverNorARestore() throws Exception {
+    createTable("ORDER BY id");
+    job.start(QUERY, 1, 2, "");
+    writeAndCompare("the start");
+
+    sql.clickHouse("ALTER TABLE shop.t ADD COLUMN age Nullable(Int32)");
+
+    writeAndCompare("the new column");
+    failBeforeACheckpoint();
+    rescale(3);
+  }
+
+  @Test
   void commitsGoOnAfterASourceSubtaskHasFinished() throws Exception {
     createTable("ORDER BY id");
     job.start(QUERY, 2, 2, "");

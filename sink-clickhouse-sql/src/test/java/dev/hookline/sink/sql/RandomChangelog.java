@@ -34,7 +34,9 @@ final class RandomChangelog {
         changes.add(order.as(RowKind.INSERT));
       } else if (choice == 1) {
         orders.remove(id);
-        changes.add(old.as(RowKind.DELETE));
+        boolean hasOnlyKey = id % 2 == 0;
+        changes.add(
+            hasOnlyKey ? Row.ofKind(RowKind.DELETE, id, null, null, null) : old.as(RowKind.DELETE));
       } else {
         changes.add(old.as(RowKind.UPDATE_BEFORE));
         changes.add(order.as(RowKind.UPDATE_AFTER));

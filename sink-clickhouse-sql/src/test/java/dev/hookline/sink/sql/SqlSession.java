@@ -7,8 +7,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import org.apache.flink.api.common.typeinfo.Types;
 import org.apache.flink.configuration.Configuration;
+import org.apache.flink.streaming.api.environment.StreamExecutionEnvironment;
+import org.apache.flink.table.api.EnvironmentSettings;
+import org.apache.flink.table.api.Schema;
 import org.apache.flink.table.api.TableEnvironment;
+import org.apache.flink.table.api.bridge.java.StreamTableEnvironment;
+import org.apache.flink.types.Row;
 import org.apache.flink.util.FileUtils;
 
 /** A session of Flink SQL, and a ClickHouse client with a database of its own. */
@@ -17,7 +23,8 @@ final class SqlSession implements AutoCloseable {
 
   private final EmbeddedClickHouse server;
   private final Client client;
-  private final TableEnvironment flink;
+  private final StreamExecutionEnvironment streams;
+  private final StreamTableEnvironment flink;
   private final File checkpoints =
       new File(System.getProperty("java.io.tmpdir"), "checkpoints-" + UUID.randomUUID());
 
@@ -30,20 +37,23 @@ final class SqlSession implements AutoCloseable {
             .setPassword(server.password())
             .compressServerResponse(false)
             .build();
+    Configuration settings =
+        Configuration.fromMap(
+            Map.of(
+                "execution.runtime-mode",
+                runtimeMode,
+                "execution.checkpointing.dir",
+                checkpoints.toURI().toString(),
+                "parallelism.default",
+                "2",
+                "restart-strategy.type",
+                "none",
+                "table.local-time-zone",
+                "UTC"));
+    streams = StreamExecutionEnvironment.getExecutionEnvironment(settings);
     flink =
-        TableEnvironment.create(
-            Configuration.fromMap(
-                Map.of(
-                    "execution.runtime-mode",
-                    runtimeMode,
-                    "execution.checkpointing.dir",
-                    checkpoints.toURI().toString(),
-                    "parallelism.default",
-                    "2",
-                    "restart-strategy.type",
-                    "none",
-                    "table.local-time-zone",
-                    "UTC")));
+        StreamTableEnvironment.create(
+            streams, EnvironmentSettings.newInstance().withConfiguration(settings).build());
     clickHouse("CREATE DATABASE shop");
   }
 
@@ -59,6 +69,24 @@ final class SqlSession implements AutoCloseable {
   /** Declares Flink's table {@code t} for {@code shop.t}. */
   void declare(String columns) {
     flink.executeSql(declaration(columns));
+  }
+
+  /** Declares the view {@code changes (id, n)}, which is a changelog with the key {@code id}. */
+  void declareChanges(Row... changes) {
+    flink.dropTemporaryView("changes");
+    flink.createTemporaryView(
+        "changes",
+        flink.fromChangelogStream(
+            streams
+                .fromData(
+                    List.of(changes),
+                    Types.ROW_NAMED(new String[] {"id", "n"}, Types.INT, Types.INT))
+                .setParallelism(1),
+            Schema.newBuilder()
+                .column("id", "INT NOT NULL")
+                .column("n", "INT")
+                .primaryKey("id")
+                .build()));
   }
 
   String declaration(String columns) {

@@ -78,6 +78,19 @@ class SqlShardsIT {
         .hasStackTraceContaining("shard by the PRIMARY KEY, as in cityHash64(id)");
   }
 
+  @Test
+  void refusesToResetAColumnThatOnlyAnotherShardHas() {
+    createTables("id");
+    second.clickHouse("ALTER TABLE shop.local ADD COLUMN age Int32");
+    first.declare("id INT PRIMARY KEY NOT ENFORCED, region INT, status STRING, amount INT");
+
+    assertThatThrownBy(
+            () ->
+                first.run(
+                    "INSERT INTO t /*+ OPTIONS(%s) */ VALUES (1, 2, 'a', 3)".formatted(options())))
+        .hasStackTraceContaining("Flink's table lacks [age]");
+  }
+
   private String options() {
     return first.serverOptions().replace(SHARDS.engine(0).httpUrl(), SHARDS.urls());
   }

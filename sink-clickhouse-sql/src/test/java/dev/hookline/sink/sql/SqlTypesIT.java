@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.apache.flink.runtime.testutils.MiniClusterResourceConfiguration;
 import org.apache.flink.test.junit5.MiniClusterExtension;
+import org.apache.flink.types.Row;
+import org.apache.flink.types.RowKind;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -48,6 +50,13 @@ class SqlTypesIT {
       STRING | '10.0.0.1' | IPv4 | 10.0.0.1
       STRING | '10.0.0.1' | IPv6 | ::ffff:10.0.0.1
       STRING | '{"a":1}' | JSON(a UInt8) | {"a":1}
+      STRING | '{"a":1}' | Nullable(JSON) | {"a":1}
+      STRING | NULL | Nullable(JSON) | NULL
+      STRING | 'b' | Enum16('it\\'s' = -3, 'b' = 2) | b
+      DATE | '2026-07-01' | Date | 2026-07-01
+      TIME | '23:59:58' | Time | 23:59:58
+      STRING | 'a' | LowCardinality(String) | a
+      ROW<a INT> | ROW(1) | Nullable(Tuple(a Int32)) | (1)
       BYTES | x'4142' | String | AB
       DATE | '1969-12-31' | Date32 | 1969-12-31
       TIME | '23:59:58' | Time64(3) | 23:59:58.000
@@ -63,6 +72,7 @@ class SqlTypesIT {
           .map(line -> line.split(" \\| ", -1))
           .toList();
 
+  private static final String SETTINGS = SqlSession.WINDOW + ", enable_nullable_tuple_type = 1";
   private static final String INSERT = "INSERT INTO t SELECT " + each("CAST(%3$s AS %2$s)");
 
   @AutoClose private final SqlSession session = new SqlSession(STACK.clickHouse(), "streaming");
@@ -78,6 +88,22 @@ class SqlTypesIT {
             session.clickHouse(
                 "SELECT arrayJoin([" + each("ifNull(toString(%1$s), 'NULL')") + "]) FROM shop.t"))
         .isEqualTo(VALUES.stream().map(value -> value[3]).toList());
+  }
+
+  @Test
+  void aDeleteNeedsNoValueOfAnyType() throws Exception {
+    session.clickHouse(
+        "CREATE TABLE shop.t (id Int32, %s, v UInt64, d UInt8, ingest_block UUID) ENGINE = ReplacingMergeTree(v, d) ORDER BY id"
+                .formatted(each("%1$s %4$s"))
+            + SETTINGS);
+    session.declare("id INT PRIMARY KEY NOT ENFORCED, " + each("%1$s %2$s"));
+    session.declareChanges(Row.of(1, 0), Row.of(2, 0), Row.ofKind(RowKind.DELETE, 1, null));
+
+    session.run(
+        "INSERT INTO t SELECT id, %s FROM changes"
+            .formatted(each("CASE WHEN n = 0 THEN CAST(%3$s AS %2$s) END")));
+
+    assertThat(session.clickHouse("SELECT id FROM shop.t FINAL")).containsExactly("2");
   }
 
   @ParameterizedTest
@@ -119,7 +145,7 @@ class SqlTypesIT {
         "CREATE TABLE shop.t ("
             + columns
             + ", ingest_block UUID) ENGINE = MergeTree ORDER BY ()"
-            + SqlSession.WINDOW);
+            + SETTINGS);
   }
 
   /** Formats the column's name, Flink's type, the value and ClickHouse's type of each line. */

@@ -116,6 +116,18 @@ class SqlValidationIT {
   }
 
   @Test
+  void namesTheTypesThatItWrites() {
+    create(APPENDING);
+    session.clickHouse("ALTER TABLE shop.t ADD COLUMN j JSON(a Date)");
+    session.declare("id INT, j STRING");
+
+    assertThatThrownBy(() -> plan("INSERT INTO t VALUES (1, '{}')"))
+        .rootCause()
+        .hasMessageContainingAll("column 'j'", "does not support 'a Date'")
+        .hasMessageNotContaining("change its type in Flink");
+  }
+
+  @Test
   void appliesTheRulesOfTheSink() {
     create("SummingMergeTree ORDER BY id");
     session.declare(COLUMNS);
