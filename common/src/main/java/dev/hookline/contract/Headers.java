@@ -39,6 +39,12 @@ public final class Headers {
   /** Optional: {@link WebhookRecord#batchPosition()} as a decimal number; omitted if it is 0. */
   public static final String BATCH_POSITION = "hookline-batch-position";
 
+  /**
+   * Marks a record that is no event, and that readers skip. The worker writes one to make the
+   * broker start a new segment, so that it can remove the previous one.
+   */
+  public static final String FILLER = "hookline-filler";
+
   /** Only in the dead-letter topic: {@link RejectReason#wireName()}. */
   public static final String REJECT_REASON = "hookline-reject-reason";
 

@@ -24,7 +24,7 @@ public final class Topics {
   /** The default of {@code kafka.maxRecordSize}, in bytes. */
   public static final int MAX_RECORD_BYTES = 28 * 1024 * 1024;
 
-  /** The {@code retention.ms} with which each topic is created: 7 days. */
+  /** How long each topic keeps a record at least: 7 days. */
   public static final long RETENTION_MS = 7L * 24 * 60 * 60 * 1000;
 
   /** {@code segment.ms} of each topic: 1 day. A record may outlive the retention by one segment. */

@@ -194,4 +194,11 @@ public record NormalizedEvent(
     return new NormalizedEvent(
         identity, receiptInTopic, subject, time, credit, payload, importKeys, objects);
   }
+
+  /** Returns a copy that the hourly windows do not count, so that the views add it instead. */
+  public NormalizedEvent asLate() {
+    var late = new EventTime(time.payloadTime(), time.eventTime(), time.source(), /* late= */ true);
+    return new NormalizedEvent(
+        identity, receipt, subject, late, credit, payload, importKeys, objects);
+  }
 }

@@ -13,6 +13,8 @@ import dev.hookline.jobs.dedup.DedupHorizon;
 import dev.hookline.provider.Lateness;
 import java.net.URI;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -65,8 +67,9 @@ public record JobConfig(Kafka kafka, ClickHouse clickhouse, Dedup dedup, Windows
    * @param maxRecordSize the topics' {@code max.message.bytes}
    * @param prefix is prepended to the names of the topics and of the consumer group
    * @param groupId the consumer group whose committed offsets show the job's progress
-   * @param retention the maximum {@code retention.ms} that the topic may have
-   * @param segment the maximum {@code segment.ms} that the topic may have
+   * @param retention how long the topic usually keeps a record; the job keeps its state longer by
+   *     this time
+   * @param segment is added to the retention
    * @param clientProperties security settings of the Kafka client
    */
   public record Kafka(
@@ -89,9 +92,14 @@ public record JobConfig(Kafka kafka, ClickHouse clickhouse, Dedup dedup, Windows
       return prefix.orElse("") + Topics.WEBHOOK_EVENTS;
     }
 
-    /** Returns how long a record can stay in the topic: retention plus one segment. */
+    /**
+     * Returns the usual age of the topic's oldest record: retention plus one segment. It is at
+     * least the default, because an hourly window must outlast the week that a record may be out of
+     * order.
+     */
     public Duration maxRecordAge() {
-      return retention.plus(segment);
+      Duration minimum = Duration.ofMillis(Topics.RETENTION_MS + Topics.SEGMENT_MS);
+      return Collections.max(List.of(minimum, retention.plus(segment)));
     }
   }
 

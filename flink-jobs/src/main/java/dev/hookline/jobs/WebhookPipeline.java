@@ -86,7 +86,7 @@ public final class WebhookPipeline {
             .transform(
                 OperatorIds.TOPIC_GUARD,
                 TypeInformation.of(KafkaRecord.class),
-                new TopicGuard(topic, config.kafka().topic(), config.kafka().maxRecordAge()))
+                new TopicGuard(topic, config.kafka().topic()))
             .uid(OperatorIds.TOPIC_GUARD);
     SingleOutputStreamOperator<EncodedEvent> decoded =
         withId(

@@ -2,6 +2,7 @@ package dev.hookline.jobs;
 
 import static org.awaitility.Awaitility.await;
 
+import dev.hookline.contract.RecordCodec;
 import dev.hookline.contract.Topics;
 import dev.hookline.contract.WireRecord;
 import dev.hookline.jobs.source.KafkaRecord;
@@ -28,6 +29,7 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.config.TopicConfig;
 import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.jspecify.annotations.Nullable;
 
 /** A topic with the project's settings, deleted when closed. */
 public final class TestTopic implements AutoCloseable {
@@ -79,18 +81,29 @@ public final class TestTopic implements AutoCloseable {
 
   /** Appends a record to the partition of its key. */
   public void append(KafkaRecord record) {
-    awaitResult(send(record.wire()));
+    awaitResult(send(null, record.wire()));
+  }
+
+  public void append(int partition, KafkaRecord record) {
+    awaitResult(send(partition, record.wire()));
   }
 
   /** Appends many records, without waiting for each. */
   public void appendAll(Stream<WireRecord> records) {
-    records.map(this::send).toList().forEach(TestTopic::awaitResult);
+    records.map(wire -> send(null, wire)).toList().forEach(TestTopic::awaitResult);
   }
 
-  private Future<RecordMetadata> send(WireRecord wire) {
+  /** Sends a record as if the gateway had just received it, however long ago that was. */
+  private Future<RecordMetadata> send(@Nullable Integer partition, WireRecord wire) {
+    long now = System.currentTimeMillis();
+    long time =
+        RecordCodec.decode(wire)
+            .match(decoded -> decoded.record().receivedAt().toEpochMilli(), rejected -> now);
+    time = Math.max(0, Math.min(time, now));
     RecordHeaders headers = new RecordHeaders();
     wire.headers().forEach(headers::add);
-    return producer.send(new ProducerRecord<>(name, null, null, wire.key(), wire.value(), headers));
+    return producer.send(
+        new ProducerRecord<>(name, partition, time, wire.key(), wire.value(), headers));
   }
 
   /** Appends empty records to one partition. */
@@ -137,7 +150,7 @@ public final class TestTopic implements AutoCloseable {
     NewTopic topic = new NewTopic(name, partitions, (short) 1);
     topic.configs(
         Map.of(
-            TopicConfig.RETENTION_MS_CONFIG, Long.toString(Topics.RETENTION_MS),
+            TopicConfig.RETENTION_MS_CONFIG, "-1",
             TopicConfig.SEGMENT_MS_CONFIG, Long.toString(Topics.SEGMENT_MS),
             TopicConfig.MAX_MESSAGE_BYTES_CONFIG, Integer.toString(Topics.MAX_RECORD_BYTES)));
     get(admin.createTopics(List.of(topic)).all());

@@ -93,7 +93,6 @@ class RejectsCommandIT extends AuditedLog {
     reject(90, "unreadable_payload", "gone", bigBody());
     reject(91, "unreadable_payload", "bad", "{\"pull_request\": 1}".getBytes(UTF_8));
     reject(92, "invalid_header", "form", "payload=%7B%7D".getBytes(UTF_8));
-    Instant start = Instant.now().truncatedTo(ChronoUnit.MILLIS);
 
     CommandRun replay = rejects("replay --org acme");
 
@@ -112,8 +111,7 @@ class RejectsCommandIT extends AuditedLog {
     assertThat(
             Long.parseLong(
                 new String(old.headers().lastHeader("hookline-received-at").value(), UTF_8)))
-        .as("its hour's state is removed, so it must be late")
-        .isGreaterThanOrEqualTo(start.toEpochMilli());
+        .isEqualTo(Instant.parse("2024-05-01T12:00:00Z").toEpochMilli());
     assertThat(rejects("list --json").json().findValuesAsText("id"))
         .containsExactly("1/1", "0/2", "0/3", "0/90", "0/91");
     assertThat(rejects("show 0/4").out()).contains("replayed", "{\"x\": \"xxx");

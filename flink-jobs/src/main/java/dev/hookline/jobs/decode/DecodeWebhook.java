@@ -3,12 +3,14 @@ package dev.hookline.jobs.decode;
 import dev.hookline.contract.Headers;
 import dev.hookline.contract.RecordCodec;
 import dev.hookline.contract.RejectReason;
+import dev.hookline.contract.Topics;
 import dev.hookline.contract.WebhookRecord;
 import dev.hookline.jobs.reject.Reject;
 import dev.hookline.jobs.reject.StorableTime;
 import dev.hookline.jobs.rows.EncodedEvent;
 import dev.hookline.jobs.rows.EventEncoder;
 import dev.hookline.jobs.source.KafkaRecord;
+import dev.hookline.provider.NormalizedEvent;
 import dev.hookline.provider.Normalizer;
 import org.apache.flink.api.common.functions.OpenContext;
 import org.apache.flink.metrics.Counter;
@@ -90,8 +92,7 @@ public final class DecodeWebhook extends ProcessFunction<KafkaRecord, EncodedEve
       return normalizer
           .normalize(record, kafkaRecord.partition(), kafkaRecord.offset())
           .match(
-              normalized ->
-                  new Valid(encoder.encode(normalized.event().inTopic(kafkaRecord.topicId()))),
+              normalized -> new Valid(encoder.encode(asRead(normalized.event(), kafkaRecord))),
               unreadable -> new Invalid(unreadable.reason(), unreadable.detail()));
     } catch (EventEncoder.ColumnLimitException e) {
       return new Invalid(RejectReason.COLUMN_LIMIT, e.getMessage());
@@ -104,6 +105,16 @@ public final class DecodeWebhook extends ProcessFunction<KafkaRecord, EncodedEve
           RejectReason.UNREADABLE_PAYLOAD,
           "the normalizer failed with " + e.getClass().getName() + "; see the job's log");
     }
+  }
+
+  /**
+   * Adds what only the Kafka record tells. An event that reached Kafka over a week after its
+   * receipt, from the outbox or in a replay, counts as late, because newer records before it may
+   * have removed the state of its hour.
+   */
+  private static NormalizedEvent asRead(NormalizedEvent event, KafkaRecord record) {
+    long delay = record.timestamp() - event.receipt().receivedAt().toEpochMilli();
+    return (delay > Topics.RETENTION_MS ? event.asLate() : event).inTopic(record.topicId());
   }
 
   private sealed interface Outcome {}

@@ -11,7 +11,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AdminClientConfig;
-import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ListOffsetsResult.ListOffsetsResultInfo;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TopicDescription;
@@ -19,8 +18,6 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
-import org.apache.kafka.common.config.ConfigResource;
-import org.apache.kafka.common.config.TopicConfig;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
 /** Reads the topic's metadata with Kafka's admin client. */
@@ -72,7 +69,7 @@ final class KafkaTopicInspector implements TopicInspector {
                   ranges.compute(
                       partition,
                       (key, range) -> new OffsetRange(range == null ? 0 : range.beginning(), end)));
-      return new Present(live.id(), ranges, live.maxRecordAge(), live.oldestRecordAge());
+      return new Present(live.id(), ranges, live.oldestRecordAge());
     } catch (KafkaException e) {
       return new Unknown(e.toString());
     }
@@ -83,18 +80,15 @@ final class KafkaTopicInspector implements TopicInspector {
     admin.close(Duration.ofSeconds(1));
   }
 
-  private TopicState request(Deadline deadline, boolean withOffsetsAndRetention) {
+  private TopicState request(Deadline deadline, boolean withOffsets) {
     try {
       TopicDescription description =
           deadline.get(admin.describeTopics(List.of(topic)).topicNameValues().get(topic));
       String id = description.topicId().toString();
-      return withOffsetsAndRetention
+      return withOffsets
           ? new Present(
-              id,
-              offsetRanges(description, deadline),
-              maxRecordAge(deadline),
-              oldestRecordAge(description, deadline))
-          : new Present(id, Map.of(), null, null);
+              id, offsetRanges(description, deadline), oldestRecordAge(description, deadline))
+          : new Present(id, Map.of(), null);
     } catch (ExecutionException e) {
       return e.getCause() instanceof UnknownTopicOrPartitionException
           ? new Absent()
@@ -138,17 +132,6 @@ final class KafkaTopicInspector implements TopicInspector {
       request.put(new TopicPartition(topic, partition.partition()), spec);
     }
     return deadline.get(admin.listOffsets(request).all());
-  }
-
-  private Duration maxRecordAge(Deadline deadline)
-      throws ExecutionException, TimeoutException, InterruptedException {
-    ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
-    Config config = deadline.get(admin.describeConfigs(List.of(resource)).all()).get(resource);
-    long retention = Long.parseLong(config.get(TopicConfig.RETENTION_MS_CONFIG).value());
-    long segment = Long.parseLong(config.get(TopicConfig.SEGMENT_MS_CONFIG).value());
-    return retention < 0 || segment > Long.MAX_VALUE - retention
-        ? Present.FOREVER
-        : Duration.ofMillis(retention + segment);
   }
 
   /** One timeout for several calls. */

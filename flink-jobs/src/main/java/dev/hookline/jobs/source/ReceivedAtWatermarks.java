@@ -13,13 +13,14 @@ import org.apache.flink.api.common.eventtime.WatermarkStrategy;
 /**
  * Generates watermarks for each partition from {@code received_at}. The job uses them only to
  * decide when the state of an hourly window can be removed, so no count depends on a watermark.
+ *
+ * <p>A partition never becomes idle, because one that yields nothing may have weeks of unread
+ * records. Events are spread over the partitions by a hash, so an empty partition holds the
+ * watermark back only while few events arrive, and little state is kept for that.
  */
 public final class ReceivedAtWatermarks {
   /** How far {@code received_at} may be out of order within a partition. */
   public static final Duration OUT_OF_ORDERNESS = Duration.ofMinutes(1);
-
-  /** After this time without records, a partition no longer holds back the watermark. */
-  public static final Duration IDLENESS = Duration.ofSeconds(30);
 
   /**
    * How far {@code received_at} may be ahead of the TaskManager's clock. Later times are ignored.
@@ -27,9 +28,8 @@ public final class ReceivedAtWatermarks {
   public static final Duration MAX_CLOCK_SKEW = Duration.ofHours(1);
 
   /**
-   * No watermark is emitted for this long after a start. After a long outage, the first new event
-   * would otherwise advance the watermark and remove hourly windows whose events are still on their
-   * way, for example in the outbox.
+   * No watermark is emitted for this long after a start, because a partition holds the watermark
+   * back only once it has been discovered and assigned to a reader.
    */
   static final Duration STARTUP_DELAY = Duration.ofHours(1);
 
@@ -37,10 +37,13 @@ public final class ReceivedAtWatermarks {
 
   /** Returns the job's watermark strategy. */
   public static WatermarkStrategy<KafkaRecord> strategy() {
+    return strategy(STARTUP_DELAY);
+  }
+
+  static WatermarkStrategy<KafkaRecord> strategy(Duration startupDelay) {
     return WatermarkStrategy.<KafkaRecord>forGenerator(
-            context -> new Generator(System::currentTimeMillis))
-        .withTimestampAssigner((record, kafkaTime) -> receivedAt(record))
-        .withIdleness(IDLENESS);
+            context -> new Generator(System::currentTimeMillis, startupDelay))
+        .withTimestampAssigner((record, kafkaTime) -> receivedAt(record));
   }
 
   /**
@@ -68,9 +71,9 @@ public final class ReceivedAtWatermarks {
     private final BoundedOutOfOrdernessWatermarks<KafkaRecord> bounded =
         new BoundedOutOfOrdernessWatermarks<>(OUT_OF_ORDERNESS);
 
-    Generator(LongSupplier clock) {
+    Generator(LongSupplier clock, Duration startupDelay) {
       this.clock = clock;
-      this.firstEmitMillis = clock.getAsLong() + STARTUP_DELAY.toMillis();
+      this.firstEmitMillis = clock.getAsLong() + startupDelay.toMillis();
     }
 
     @Override

@@ -1,6 +1,6 @@
 package dev.hookline.jobs.source;
 
-import dev.hookline.config.Durations;
+import dev.hookline.contract.Headers;
 import dev.hookline.contract.RecordLoss;
 import dev.hookline.jobs.source.TopicInspector.OffsetRange;
 import dev.hookline.jobs.source.TopicInspector.Present;
@@ -26,8 +26,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Forwards the source's records, and fails the job if the topic no longer matches the job's state.
- * The state consists of the topic's id and the next offset of each partition.
+ * Forwards the source's records except for {@linkplain Headers#FILLER fillers}, and fails the job
+ * if the topic no longer matches the job's state. The state consists of the topic's id and the next
+ * offset of each partition.
  *
  * <ul>
  *   <li>On startup, the guard compares its state with the live topic. It fails the job if the topic
@@ -68,7 +69,6 @@ public final class TopicGuard extends AbstractStreamOperator<KafkaRecord>
 
   private final TopicInspector.Factory factory;
   private final String topic;
-  private final Duration maxRecordAge;
 
   private transient TopicInspector inspector;
   private transient ListState<String> topicIdState;
@@ -80,12 +80,10 @@ public final class TopicGuard extends AbstractStreamOperator<KafkaRecord>
    * Creates the guard of a topic.
    *
    * @param topic its name, for messages
-   * @param maxRecordAge how long the job's settings allow a record to stay in the topic
    */
-  public TopicGuard(TopicInspector.Factory factory, String topic, Duration maxRecordAge) {
+  public TopicGuard(TopicInspector.Factory factory, String topic) {
     this.factory = factory;
     this.topic = topic;
-    this.maxRecordAge = maxRecordAge;
   }
 
   @Override
@@ -107,7 +105,6 @@ public final class TopicGuard extends AbstractStreamOperator<KafkaRecord>
     super.open();
     inspector = factory.open();
     Present live = requireTopic(inspector, topic);
-    checkRetention(live.maxRecordAge());
     if (topicId == null) {
       topicId = live.id();
       LOG.info("reading topic {} with id {} from its beginning", topic, topicId);
@@ -150,7 +147,9 @@ public final class TopicGuard extends AbstractStreamOperator<KafkaRecord>
   public void processElement(StreamRecord<KafkaRecord> element) {
     KafkaRecord record = element.getValue();
     nextOffsets.put(record.partition(), record.offset() + 1);
-    output.collect(element.replace(record.inTopic(topicId)));
+    if (!record.wire().headers().containsKey(Headers.FILLER)) {
+      output.collect(element.replace(record.inTopic(topicId)));
+    }
     // The source keeps this object until the partition's next record arrives, so large records
     // could fill a small heap. Clearing it is safe, because all chained operators have processed
     // the record by now.
@@ -218,18 +217,6 @@ public final class TopicGuard extends AbstractStreamOperator<KafkaRecord>
                   + " were lost. The job has stopped reading. Run 'hookline recover', and keep"
                   + " the topic: it holds the events that were accepted since")
               .formatted(topicPartition, next, range.end()));
-    }
-  }
-
-  private void checkRetention(Duration actual) {
-    if (actual.compareTo(maxRecordAge) > 0) {
-      String kept =
-          actual.equals(Present.FOREVER) ? "forever" : "for up to " + Durations.format(actual);
-      throw new TopicValidationException(
-          ("topic %s keeps records %s (retention.ms + segment.ms), but kafka.retention +"
-                  + " kafka.segment allow %s. A duplicate could be read after the state of its"
-                  + " identity was removed. Lower the topic's settings or raise the job's")
-              .formatted(topic, kept, Durations.format(maxRecordAge)));
     }
   }
 }

@@ -7,7 +7,8 @@ import java.util.Map;
 /** Reads a topic's metadata from the broker. */
 public interface TopicInspector extends AutoCloseable {
   /**
-   * Reads the topic's id, offsets and retention. Returns {@link Unknown} on a timeout or an error.
+   * Reads the topic's id, offsets and oldest record. Returns {@link Unknown} on a timeout or an
+   * error.
    */
   TopicState describe(Duration timeout);
 
@@ -38,19 +39,10 @@ public interface TopicInspector extends AutoCloseable {
    *
    * @param id Kafka's topic id; a recreated topic has a new one
    * @param partitions the offset range by partition number
-   * @param maxRecordAge retention plus one segment; null if it was not read; {@link #FOREVER} if
-   *     records are never deleted
    * @param oldestRecordAge zero if the topic is empty; null if it was not read
    */
-  record Present(
-      String id,
-      Map<Integer, OffsetRange> partitions,
-      Duration maxRecordAge,
-      Duration oldestRecordAge)
-      implements TopicState {
-    /** Records are never deleted by age. */
-    public static final Duration FOREVER = Duration.ofSeconds(Long.MAX_VALUE);
-  }
+  record Present(String id, Map<Integer, OffsetRange> partitions, Duration oldestRecordAge)
+      implements TopicState {}
 
   /** The broker has no such topic. */
   record Absent() implements TopicState {}

@@ -3,10 +3,12 @@ package dev.hookline.jobs.source;
 import dev.hookline.config.KafkaAccess;
 import dev.hookline.jobs.JobConfig;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import org.apache.flink.api.common.typeinfo.TypeInformation;
 import org.apache.flink.api.connector.source.Boundedness;
+import org.apache.flink.api.connector.source.ReaderOutput;
 import org.apache.flink.api.connector.source.Source;
 import org.apache.flink.api.connector.source.SourceReader;
 import org.apache.flink.api.connector.source.SourceReaderContext;
@@ -24,6 +26,7 @@ import org.apache.flink.connector.kafka.source.reader.KafkaRecordEmitter;
 import org.apache.flink.connector.kafka.source.reader.KafkaSourceReader;
 import org.apache.flink.connector.kafka.source.reader.fetcher.KafkaSourceFetcherManager;
 import org.apache.flink.connector.kafka.source.split.KafkaPartitionSplit;
+import org.apache.flink.core.io.InputStatus;
 import org.apache.flink.core.io.SimpleVersionedSerializer;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -31,6 +34,7 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.consumer.OffsetCommitCallback;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the topic with Flink's Kafka source, but with readers whose memory use is bounded.
@@ -137,7 +141,28 @@ public final class WebhookSource
         new KafkaRecordEmitter<>(new KafkaRecordDeserializer()),
         options,
         context,
-        metrics);
+        metrics) {
+      private @Nullable ReaderOutput<KafkaRecord> idleOutput;
+
+      /** A subtask without a partition must not hold back the watermark. */
+      @Override
+      public InputStatus pollNext(ReaderOutput<KafkaRecord> output) throws Exception {
+        if (getNumberOfCurrentlyAssignedSplits() == 0) {
+          idleOutput = output;
+          output.markIdle();
+        }
+        return super.pollNext(output);
+      }
+
+      @Override
+      public void addSplits(List<KafkaPartitionSplit> splits) {
+        if (idleOutput != null && !splits.isEmpty()) {
+          idleOutput.markActive();
+          idleOutput = null;
+        }
+        super.addSplits(splits);
+      }
+    };
   }
 
   @Override

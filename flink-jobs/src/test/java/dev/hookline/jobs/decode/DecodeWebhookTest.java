@@ -24,6 +24,7 @@ import dev.hookline.provider.NormalizedEvent;
 import dev.hookline.provider.Normalizer;
 import dev.hookline.provider.WebhookNormalizer;
 import dev.hookline.sink.clickhouse.RowValidator;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -64,6 +65,21 @@ class DecodeWebhookTest {
     assertThat(event.receipt().kafkaPartition()).isEqualTo(1);
     assertThat(event.receipt().kafkaOffset()).isEqualTo(7);
     assertThat(metrics.counter(DecodeWebhook.DECODED_COUNTER)).isEqualTo(1);
+  }
+
+  @Test
+  void anEventThatReachedKafkaAWeekAfterItsReceiptNeedsNoWindow() throws Exception {
+    String opened =
+        """
+        {"action": "opened", "pull_request": {"created_at": "2026-03-05T10:30:00Z",
+         "user": {"id": 7, "login": "ada", "type": "User"}}}""";
+    KafkaRecord record = event("a").body(opened).kafkaRecord();
+    long limit = record.timestamp() + Duration.ofDays(7).toMillis();
+
+    assertThat(decode(new KafkaRecord("t", 0, 0, limit, record.wire())).contribution()).isNotNull();
+    harness.getOutput().clear();
+    assertThat(decode(new KafkaRecord("t", 0, 1, limit + 1, record.wire())).contribution())
+        .isNull();
   }
 
   @Test

@@ -235,9 +235,7 @@ class DropDuplicatesTest {
 
   private KeyedOneInputStreamOperatorTestHarness<String, EncodedEvent, EncodedEvent> newHarness()
       throws Exception {
-    var topic =
-        FakeTopicInspector.returning(
-            new Present("id", Map.of(), Duration.ofDays(8), oldestRecordAge));
+    var topic = FakeTopicInspector.returning(new Present("id", Map.of(), oldestRecordAge));
     metrics = new MetricsEnvironment();
     return new KeyedOneInputStreamOperatorTestHarness<>(
         new KeyedProcessOperator<>(

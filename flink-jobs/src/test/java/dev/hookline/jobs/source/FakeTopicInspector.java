@@ -39,9 +39,7 @@ public final class FakeTopicInspector implements TopicInspector {
   @Override
   public TopicState describeId(Duration timeout) {
     TopicState state = STATE.get();
-    return state instanceof Present present
-        ? new Present(present.id(), Map.of(), null, null)
-        : state;
+    return state instanceof Present present ? new Present(present.id(), Map.of(), null) : state;
   }
 
   @Override

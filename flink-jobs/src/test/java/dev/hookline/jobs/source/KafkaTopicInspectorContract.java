@@ -1,7 +1,6 @@
 package dev.hookline.jobs.source;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import dev.hookline.config.KafkaAccess;
 import dev.hookline.jobs.TestTopic;
@@ -36,7 +35,7 @@ abstract class KafkaTopicInspectorContract {
   }
 
   @Test
-  void describesIdOffsetsAndRetention() {
+  void describesIdAndOffsets() {
     try (TestTopic topic = TestTopic.create(kafka().endpoint(), "seen", 2);
         TopicInspector inspector =
             new KafkaTopicInspector(kafka().endpoint(), KafkaAccess.NONE, "seen")) {
@@ -48,16 +47,7 @@ abstract class KafkaTopicInspectorContract {
       assertThat(present.id()).isEqualTo(topic.id());
       assertThat(present.partitions())
           .isEqualTo(Map.of(0, new OffsetRange(0, 0), 1, new OffsetRange(2, 5)));
-      assertThat(present.maxRecordAge()).isEqualTo(Duration.ofDays(8));
       assertThat(((Present) inspector.describeId(TIMEOUT)).id()).isEqualTo(topic.id());
-      topic.configure("retention.ms", "-1");
-      // A configuration change becomes visible shortly after the broker has acknowledged it.
-      await("records to be retained forever")
-          .atMost(TIMEOUT)
-          .until(
-              () ->
-                  inspector.describe(TIMEOUT) instanceof Present now
-                      && now.maxRecordAge().equals(Present.FOREVER));
     }
   }
 

@@ -11,7 +11,12 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.apache.flink.api.common.eventtime.Watermark;
+import org.apache.flink.api.common.eventtime.WatermarkGeneratorSupplier;
 import org.apache.flink.api.common.eventtime.WatermarkOutput;
+import org.apache.flink.metrics.MetricGroup;
+import org.apache.flink.metrics.groups.UnregisteredMetricsGroup;
+import org.apache.flink.util.clock.ManualClock;
+import org.apache.flink.util.clock.RelativeClock;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -19,7 +24,8 @@ class ReceivedAtWatermarksTest {
 
   private Instant now = TIME.minus(ReceivedAtWatermarks.STARTUP_DELAY);
   private final ReceivedAtWatermarks.Generator generator =
-      new ReceivedAtWatermarks.Generator(() -> now.toEpochMilli());
+      new ReceivedAtWatermarks.Generator(
+          () -> now.toEpochMilli(), ReceivedAtWatermarks.STARTUP_DELAY);
 
   @BeforeEach
   void passTheStartupDelay() {
@@ -32,6 +38,32 @@ class ReceivedAtWatermarksTest {
     read(now);
 
     assertThat(watermark()).isEqualTo(Long.MIN_VALUE);
+  }
+
+  @Test
+  void aPartitionThatYieldsNothingForDaysStillHoldsTheWatermark() {
+    ManualClock clock = new ManualClock();
+    var partition =
+        ReceivedAtWatermarks.strategy()
+            .createWatermarkGenerator(
+                new WatermarkGeneratorSupplier.Context() {
+                  @Override
+                  public MetricGroup getMetricGroup() {
+                    return new UnregisteredMetricsGroup();
+                  }
+
+                  @Override
+                  public RelativeClock getInputActivityClock() {
+                    return clock;
+                  }
+                });
+    Output output = new Output();
+    for (int day = 0; day < 30; day++) {
+      clock.advanceTime(Duration.ofDays(1));
+      partition.onPeriodicEmit(output);
+    }
+
+    assertThat(output.isIdle).isFalse();
   }
 
   @Test
@@ -78,6 +110,7 @@ class ReceivedAtWatermarksTest {
 
   private static final class Output implements WatermarkOutput {
     private long last = Long.MIN_VALUE;
+    private boolean isIdle;
 
     @Override
     public void emitWatermark(Watermark watermark) {
@@ -85,7 +118,9 @@ class ReceivedAtWatermarksTest {
     }
 
     @Override
-    public void markIdle() {}
+    public void markIdle() {
+      isIdle = true;
+    }
 
     @Override
     public void markActive() {}

@@ -4,6 +4,8 @@ import static dev.hookline.jobs.TestEvent.event;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.hookline.contract.Headers;
+import dev.hookline.contract.WireRecord;
 import dev.hookline.jobs.source.TopicInspector.Absent;
 import dev.hookline.jobs.source.TopicInspector.OffsetRange;
 import dev.hookline.jobs.source.TopicInspector.Present;
@@ -19,8 +21,6 @@ import org.junit.jupiter.api.Test;
 
 class TopicGuardTest {
 
-  private static final Duration MAX_RECORD_AGE = Duration.ofDays(8);
-
   private OneInputStreamOperatorTestHarness<KafkaRecord, KafkaRecord> harness;
 
   @AfterEach
@@ -35,6 +35,18 @@ class TopicGuardTest {
     start(null, topic("id", 0, 100));
     read(4, 5);
     assertThat(harness.extractOutputValues()).hasSize(2);
+  }
+
+  @Test
+  void skipsAFillerAndResumesAfterIt() throws Exception {
+    start(null, topic("id", 0, 100));
+    WireRecord filler = new WireRecord(null, Map.of(Headers.FILLER, new byte[0]), null);
+    harness.processElement(new StreamRecord<>(new KafkaRecord("t", 1, 5, 0, filler)));
+    assertThat(harness.extractOutputValues()).isEmpty();
+    OperatorSubtaskState state = harness.snapshot(1, 1);
+    harness.close();
+
+    start(state, topic("id", 6, 6));
   }
 
   @Test
@@ -104,11 +116,7 @@ class TopicGuardTest {
   void failsOnAMissingPartition() throws Exception {
     OperatorSubtaskState state = stateAfterReading(4);
     assertThatThrownBy(
-            () ->
-                start(
-                    state,
-                    new Present(
-                        "id", Map.of(0, new OffsetRange(0, 9)), MAX_RECORD_AGE, Duration.ZERO)))
+            () -> start(state, new Present("id", Map.of(0, new OffsetRange(0, 9)), Duration.ZERO)))
         .isInstanceOf(RecordsLostException.class)
         .hasMessageContaining("partition webhook-events/1 no longer exists");
   }
@@ -121,21 +129,6 @@ class TopicGuardTest {
     assertThatThrownBy(() -> start(null, new Unknown("refused")))
         .isInstanceOf(TopicValidationException.class)
         .hasMessageContaining("cannot describe topic webhook-events: refused");
-  }
-
-  @Test
-  void doesNotStartIfTheTopicsRetentionExceedsTheSettings() {
-    Map<Integer, OffsetRange> partitions = Map.of(1, new OffsetRange(0, 0));
-    assertThatThrownBy(
-            () ->
-                start(
-                    null,
-                    new Present("id", partitions, MAX_RECORD_AGE.plusMillis(1), Duration.ZERO)))
-        .isInstanceOf(TopicValidationException.class)
-        .hasMessageContaining("kafka.retention + kafka.segment allow 8d");
-    assertThatThrownBy(
-            () -> start(null, new Present("id", partitions, Present.FOREVER, Duration.ZERO)))
-        .hasMessageContaining("keeps records forever");
   }
 
   @Test
@@ -182,9 +175,7 @@ class TopicGuardTest {
 
   private void start(TopicInspector.Factory inspector, OperatorSubtaskState state)
       throws Exception {
-    harness =
-        new OneInputStreamOperatorTestHarness<>(
-            new TopicGuard(inspector, "webhook-events", MAX_RECORD_AGE));
+    harness = new OneInputStreamOperatorTestHarness<>(new TopicGuard(inspector, "webhook-events"));
     if (state != null) {
       harness.initializeState(state);
     }
@@ -198,7 +189,6 @@ class TopicGuardTest {
   }
 
   private static Present topic(String id, long beginning, long end) {
-    return new Present(
-        id, Map.of(1, new OffsetRange(beginning, end)), MAX_RECORD_AGE, Duration.ZERO);
+    return new Present(id, Map.of(1, new OffsetRange(beginning, end)), Duration.ZERO);
   }
 }

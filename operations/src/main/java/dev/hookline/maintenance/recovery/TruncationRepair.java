@@ -12,6 +12,7 @@ import dev.hookline.contract.Topics;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BinaryOperator;
 
 /**
  * Records where Kafka has lost the end of a partition's log, and marks the rows of the lost
@@ -103,7 +104,8 @@ final class TruncationRepair {
    * Finds and repairs truncations by comparing all rows with Kafka's log. Call it before the job's
    * committed offsets are reset.
    *
-   * @return the truncations that recoveries have found within Kafka's retention
+   * @return the truncations that recoveries have found in the last 7 days, or since Kafka's oldest
+   *     record if that is older
    */
   List<Truncation> repair() {
     // A restore can bring back rejects that an earlier repair has already marked. They are marked
@@ -116,7 +118,10 @@ final class TruncationRepair {
     for (int partition : topic.ranges().keySet()) {
       repair(topic, partition, committed.getOrDefault(partition, 0L));
     }
-    Sql recent = Sql.of(RECENT).bind("since", now.minusMillis(Topics.RETENTION_MS));
+    Instant since =
+        log.firstTimes().values().stream()
+            .reduce(now.minusMillis(Topics.RETENTION_MS), BinaryOperator.minBy(Instant::compareTo));
+    Sql recent = Sql.of(RECENT).bind("since", since);
     return writer.list(recent, Truncation.class);
   }
 

@@ -8,7 +8,6 @@ import dev.hookline.contract.DecodeResult;
 import dev.hookline.contract.EventIdentity;
 import dev.hookline.contract.RecordCodec;
 import dev.hookline.contract.RejectReason;
-import dev.hookline.contract.Topics;
 import dev.hookline.contract.WebhookRecord;
 import dev.hookline.contract.WireRecord;
 import dev.hookline.provider.Lateness;
@@ -18,7 +17,6 @@ import dev.hookline.provider.WebhookNormalizer;
 import dev.hookline.provider.custom.CustomSources;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.Set;
 
@@ -60,9 +58,7 @@ final class ReplayRecordFactory {
     if (result instanceof DecodeResult.Rejected rejected) {
       throw unreadable(rejected.detail());
     }
-    WebhookRecord record = ((DecodeResult.Decoded) result).record();
-    return validate(
-        record, record.receivedAt().isBefore(now.minusMillis(Topics.RETENTION_MS)), now);
+    return validate(((DecodeResult.Decoded) result).record(), now);
   }
 
   /**
@@ -97,21 +93,14 @@ final class ReplayRecordFactory {
               row.receivedAt(),
               row.contentHash(),
               body),
-          true,
           now);
     } catch (IllegalArgumentException e) {
       throw unreadable(e.getMessage());
     }
   }
 
-  /**
-   * Checks that the job can read the record, and returns the record to send.
-   *
-   * <p>If the event is older than Kafka's retention and counts towards a person's hourly activity,
-   * its {@code receivedAt} is set to the current time. The job no longer has the state of that
-   * hour's window, and the new time makes it count the event as a late one, like a redelivery.
-   */
-  private static WebhookRecord validate(WebhookRecord record, boolean isExpired, Instant now)
+  /** Checks that the job can read the record, and returns it. */
+  private static WebhookRecord validate(WebhookRecord record, Instant now)
       throws NotReplayableException {
     Instant received = record.receivedAt();
     if (!received.isAfter(Instant.EPOCH) || received.isAfter(now.plus(Duration.ofDays(1)))) {
@@ -127,19 +116,7 @@ final class ReplayRecordFactory {
     if (result instanceof NormalizeResult.Unreadable unreadable) {
       throw unreadable(unreadable.detail());
     }
-    if (!isExpired
-        || ((NormalizeResult.Normalized) result).event().credit().contributions().isEmpty()) {
-      return record;
-    }
-    return new WebhookRecord(
-        record.identity(),
-        record.hookId(),
-        record.deliveryId(),
-        record.eventType(),
-        record.contentType(),
-        now.truncatedTo(ChronoUnit.MILLIS),
-        record.contentHash(),
-        record.body());
+    return record;
   }
 
   private static NotReplayableException unreadable(String detail) {
