@@ -331,7 +331,7 @@ services:
       # a killed broker is back in 6 s instead of 14 s
       KAFKA_BROKER_SESSION_TIMEOUT_MS: "2000"
       KAFKA_BROKER_HEARTBEAT_INTERVAL_MS: "500"
-      # After a long stop, the job has an hour to read the records that retention would delete.
+      # If the events topic has a retention of its own, migrate must lift it before the broker applies it.
       KAFKA_LOG_INITIAL_TASK_DELAY_MS: "3600000"
     volumes:
       - kafka-data:/var/lib/kafka/data

@@ -12,7 +12,6 @@ tests:
       - {series: 'hookline_gateway_responses_seconds_count{source="github",status="503"}', values: _x35 1x5}
       - {series: 'hookline_pipeline_checkpoint_age_seconds{job="hookline-console"}', values: 1x20 60+60x15 stale}
       - {series: hookline_pipeline_unauthorized_sources, values: 0x18 1 0 1x19}
-      - {series: hookline_pipeline_unread_expiry_timestamp_seconds, values: _x15 518400x25}
       - {series: hookline_pipeline_job_blocked, values: 0x18 1 0 1x19}
       - {series: hookline_pipeline_broken_tables, values: 0x18 1 0 1x19}
       - {series: hookline_pipeline_stalled_partitions, values: 0x18 1 0 1x19}
@@ -52,7 +51,6 @@ tests:
           - {labels: '{alertname="HooklineJobStalled"}', value: 1}
           - {labels: '{alertname="HooklineTableBroken"}', value: 1}
           - {labels: '{alertname="HooklinePartitionStalled"}', value: 1}
-          - {labels: '{alertname="HooklineUnreadEventsExpire"}', value: 1}
           - {labels: '{alertname="HooklineBlockRejected"}', value: 1}
           - {labels: '{alertname="HooklineBlocksSkipped"}', value: 1}
           - {labels: '{alertname="HooklineDataBehind"}', value: 2}

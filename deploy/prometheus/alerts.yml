@@ -37,7 +37,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: The job completes no checkpoints, so no new event is counted.
-          runbook: Run 'hookline status' and fix the error that it shows. Kafka keeps the events for 7 days.
+          runbook: Run 'hookline status' and fix the error that it shows. The events wait in Kafka, whose disk fills up meanwhile.
 
       - alert: HooklineTableBroken
         expr: hookline_pipeline_broken_tables > 0
@@ -54,15 +54,6 @@ groups:
         annotations:
           summary: The job runs, but makes no progress on a partition in which events wait.
           runbook: Run 'hookline status' for the partition. Then follow docs/operate/troubleshooting.md#a-partition-is-stalled.
-
-      - alert: HooklineUnreadEventsExpire
-        # The metric exists while the oldest unread event is over a day old.
-        expr: hookline_pipeline_unread_expiry_timestamp_seconds
-        for: 10m
-        labels: {severity: critical}
-        annotations:
-          summary: Kafka may delete the oldest unread event at {{ $value | humanizeTimestamp }}.
-          runbook: Run 'hookline status' and fix the job before that time. See docs/operate/monitoring.md#unread-events-expire.
 
       - alert: HooklineBlockRejected
         expr: hookline_pipeline_job_blocked == 1

@@ -64,7 +64,8 @@ record AuditedOffsets(String topicId, Map<Integer, Long> ends, Instant completeU
             .allMatch(range -> range.getValue().from() <= end(offsets, range.getKey()));
   }
 
-  private long end(OffsetRanges log, int partition) {
+  /** Returns the offset after the last audited record; 0 if the audits are of another log. */
+  long end(OffsetRanges log, int partition) {
     return isIn(log) ? ends.getOrDefault(partition, 0L) : 0;
   }
 

@@ -8,7 +8,7 @@ import java.time.Instant;
 /**
  * Reads what the audits have found. It needs no worker, so that a loss is shown also without one.
  */
-final class AuditProbe {
+public final class AuditProbe {
 
   /**
    * Summarizes the stored audits in one row. An audit that did not pass is ignored if it timed out
@@ -45,6 +45,14 @@ final class AuditProbe {
       Instant now, long results, long failures, long lostEvents, Instant audited, boolean gap) {}
 
   private AuditProbe() {}
+
+  /** Returns whether an audit has passed within this time, and no failure or loss is open. */
+  public static boolean hasPassedWithin(ClickHouseClient clickHouse, Duration time) {
+    Audits audits = clickHouse.one(Sql.of(AUDITS), Audits.class);
+    return audits.failures() == 0
+        && Duration.between(audits.audited(), audits.now()).abs().compareTo(time) <= 0
+        && !StoredLosses.read(clickHouse).isOpen();
+  }
 
   static void read(ClickHouseClient clickHouse, Status status) {
     StoredLosses losses = StoredLosses.read(clickHouse);

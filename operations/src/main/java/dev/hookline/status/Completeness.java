@@ -89,25 +89,6 @@ public record Completeness(Level level, String title, String reason, @Nullable S
    * of the components' health, the recorded faults and the stages that apply to the organisation.
    */
   public static Completeness of(Status status, String org) {
-    Completeness cause = evaluate(status, org);
-    String title = cause.equals(UNREAD_EVENTS_LOST) ? cause.title() : "Unread events will be lost";
-    return expiryWarning(status)
-        .map(warning -> bad(title, cause.reason() + " " + warning))
-        .orElse(cause);
-  }
-
-  static Optional<String> expiryWarning(Status status) {
-    return Optional.of(Figure.UNREAD_EXPIRY_TIMESTAMP_SECONDS)
-        .filter(status.figures()::containsKey)
-        .map(status::text)
-        .map(
-            time ->
-                "Kafka may delete the oldest unread event at "
-                    + time
-                    + ". The job must read it first.");
-  }
-
-  private static Completeness evaluate(Status status, String org) {
     if (status.hasLostFiles) {
       return bad("ClickHouse has lost data", LOST_FILES);
     }

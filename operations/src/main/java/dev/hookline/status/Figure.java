@@ -37,8 +37,7 @@ public enum Figure {
   SKIPPED_BLOCKS,
   STALLED_PARTITIONS,
   TOO_LARGE,
-  UNAUTHORIZED_SOURCES,
-  UNREAD_EXPIRY_TIMESTAMP_SECONDS;
+  UNAUTHORIZED_SOURCES;
 
   /** Returns the name used in JSON and metrics, such as {@code lag_records}. */
   @JsonValue

@@ -237,7 +237,6 @@ public final class Status {
     problems.addAll(staleDataWarnings(Stage.ALL_ORGANISATIONS, /* withErrors= */ true));
     problems.addAll(Completeness.tableProblems(this));
     Stream.of(warnings, refusalWarnings, viewWarnings).forEach(problems::addAll);
-    Completeness.expiryWarning(this).ifPresent(problems::add);
     Completeness data = Completeness.of(this);
     if (data.level() != Completeness.Level.GOOD
         && problems.stream().noneMatch(line -> line.contains(data.reason()))) {

@@ -84,9 +84,6 @@ public final class WorkerProbe {
     if (topic.lagSeconds() != null) {
       status.set(Figure.LAG_SECONDS, topic.lagSeconds());
     }
-    if (topic.unreadExpiry() != null) {
-      status.set(Figure.UNREAD_EXPIRY_TIMESTAMP_SECONDS, topic.unreadExpiry().getEpochSecond());
-    }
     List<Integer> stalled = shouldProgress(status) ? topic.stalledPartitions() : List.of();
     status.set(Figure.STALLED_PARTITIONS, stalled.size());
     if (!stalled.isEmpty()) {

@@ -1,8 +1,6 @@
 package dev.hookline.watermark;
 
-import dev.hookline.clients.kafka.WebhookLog;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -11,7 +9,6 @@ import org.jspecify.annotations.Nullable;
  *
  * @param lagRecords the number of records that the job has not committed
  * @param lagSeconds the longest that one of them may have waited; null if that is not known
- * @param unreadExpiry see {@link WebhookLog#expiryOf}; null unless it is near
  * @param stalledPartitions those with unread records whose committed offset has not moved for
  *     {@link #STALL_TIMEOUT}
  * @param warnings about replicas and durability
@@ -19,7 +16,6 @@ import org.jspecify.annotations.Nullable;
 public record TopicState(
     long lagRecords,
     @Nullable Long lagSeconds,
-    @Nullable Instant unreadExpiry,
     List<Integer> stalledPartitions,
     List<String> warnings) {
   /** How long a partition's unread records may wait without its committed offset advancing. */

@@ -2,6 +2,7 @@ package dev.hookline.watermark;
 
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.kafka.OffsetRanges;
+import dev.hookline.clients.kafka.TopicSettings;
 import dev.hookline.clients.kafka.WebhookLog;
 import java.time.Duration;
 import java.time.Instant;
@@ -12,7 +13,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongSupplier;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,7 +26,9 @@ final class TopicStateReader {
   private static final String OUT_OF_SYNC =
       "Kafka's broker %d is not in sync, so partitions of %s have fewer in-sync replicas than replicas, and the next failure may stop them; check the broker and its network";
   private static final String NOT_SYNCED =
-      "a power cut can lose acknowledged events: the topic %s has one replica, and lacks flush.messages=1; without HOOKLINE_SYNC=false, run 'hookline migrate', or restart the local stack";
+      "a power cut can lose acknowledged events: the topic %s may keep a record on one broker alone, and lacks flush.messages=1; without HOOKLINE_SYNC=false, run 'hookline migrate', or restart the local stack";
+  private static final String LIMITED =
+      "a long outage of the job can lose acknowledged events: Kafka deletes records of the topic %s by %s, even if they are not stored; run 'hookline migrate', which lifts the limit if Kafka allows it, or see docs/install/servers.md#retention";
 
   /** A partition with unread records, and the job's committed offset in it. */
   private record Backlog(int partition, long offset) {}
@@ -37,8 +39,7 @@ final class TopicStateReader {
   private final Map<Backlog, Long> firstSeenNanos = new HashMap<>();
   private long nextInspectionNanos;
   private Instant oldestUnread = Instant.EPOCH;
-  private @Nullable Instant unreadExpiry;
-  private boolean survivesPowerCut = true;
+  private List<String> settingWarnings = List.of();
 
   TopicStateReader(String topic, InstantSource clock, LongSupplier nanoTime) {
     this.topic = topic;
@@ -63,18 +64,14 @@ final class TopicStateReader {
     List<Integer> stalled = findStalled(backlogs);
     List<String> warnings = new ArrayList<>();
     log.brokersOutOfSync().forEach(broker -> warnings.add(OUT_OF_SYNC.formatted(broker, topic)));
-    if (!survivesPowerCut) {
-      warnings.add(NOT_SYNCED.formatted(topic));
-    }
+    warnings.addAll(settingWarnings);
     if (records == 0) {
-      return new TopicState(0, 0L, null, stalled, warnings);
+      return new TopicState(0, 0L, stalled, warnings);
     }
     Instant oldest = Collections.max(List.of(oldestUnread, completeUntil));
     long seconds = Math.max(0, Duration.between(oldest, clock.instant()).toSeconds());
-    // The job may have caught up since the last inspection.
-    Instant expiry = seconds < WebhookLog.EXPIRY_WARNING_AGE.toSeconds() ? null : unreadExpiry;
     return new TopicState(
-        records, oldest.equals(Instant.EPOCH) ? null : seconds, expiry, stalled, warnings);
+        records, oldest.equals(Instant.EPOCH) ? null : seconds, stalled, warnings);
   }
 
   /** Reads what is costly to read, and changes slowly. */
@@ -82,14 +79,23 @@ final class TopicStateReader {
     nextInspectionNanos = nanoTime.getAsLong() + INSPECTION_INTERVAL.toNanos();
     try {
       Instant start = clock.instant();
-      WebhookLog.Lag lag = log.lag();
-      oldestUnread = start.minus(lag.age());
-      unreadExpiry = log.expiryOf(lag).orElse(null);
-      survivesPowerCut = log.survivesPowerCut();
+      oldestUnread = start.minus(log.lag().age());
+      settingWarnings = warningsAbout(log.settings());
     } catch (HooklineException e) {
       // The last values stay. Replicas may be down, or the topic's settings may not be readable.
       LOG.debug("cannot inspect the topic: {}", e.getMessage());
     }
+  }
+
+  private List<String> warningsAbout(TopicSettings settings) {
+    List<String> warnings = new ArrayList<>();
+    if (!settings.survivesPowerCut()) {
+      warnings.add(NOT_SYNCED.formatted(topic));
+    }
+    if (!settings.brokerLimits().isEmpty()) {
+      warnings.add(LIMITED.formatted(topic, String.join(" and ", settings.brokerLimits())));
+    }
+    return warnings;
   }
 
   /** A job that is merely catching up has no stalled partition, because its offsets advance. */

@@ -189,7 +189,7 @@ class CompletenessTest {
   @CsvSource({"59, true", "60, false"})
   void aStalledPartitionFailsUnlessTheJobHasJustStarted(double uptime, boolean healthy) {
     set(Figure.RUNNING_SECONDS, uptime);
-    report(List.of(), new TopicState(7, 60L, null, List.of(2, 5), List.of()));
+    report(List.of(), new TopicState(7, 60L, List.of(2, 5), List.of()));
 
     assertThat(status.isHealthy()).isEqualTo(healthy);
     assertThat(status.problems())
@@ -210,12 +210,6 @@ class CompletenessTest {
     status.set(Component.JOB, Health.notReady(RecordLoss.UNREAD_RECORDS_DELETED.tag("3 records")));
 
     assertThat(Completeness.of(status).title()).isEqualTo("Unread events were lost");
-
-    status.set(Figure.UNREAD_EXPIRY_TIMESTAMP_SECONDS, NOW.getEpochSecond());
-    assertThat(Completeness.of(status).title())
-        .as("while the remaining events are about to expire")
-        .isEqualTo("Unread events were lost");
-    assertThat(Completeness.of(status).reason()).contains("recover", "2026-03-02T14:00:00Z");
   }
 
   @Test
@@ -234,16 +228,6 @@ class CompletenessTest {
     set(figure, value);
 
     assertThat(status.problems()).singleElement().asString().contains(command);
-  }
-
-  @Test
-  void saysWhenUnreadEventsExpireAndWhyTheyWait() {
-    status.set(Component.CLICKHOUSE, Health.down("killed"));
-    status.set(Figure.UNREAD_EXPIRY_TIMESTAMP_SECONDS, NOW.getEpochSecond());
-
-    assertThat(Completeness.of(status).title()).isEqualTo("Unread events will be lost");
-    assertThat(Completeness.of(status).reason()).contains("ClickHouse", "2026-03-02T14:00:00Z");
-    assertThat(status.metrics()).contains("hookline_pipeline_unread_expiry_timestamp_seconds ");
   }
 
   @Test

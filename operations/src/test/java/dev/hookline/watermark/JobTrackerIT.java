@@ -133,33 +133,20 @@ class JobTrackerIT {
   }
 
   @Test
-  void aWarningOfExpiryEndsWhenTheJobHasCaughtUp() throws Exception {
-    var unlimited =
-        new AlterConfigOp(
-            new ConfigEntry("message.timestamp.before.max.ms", "" + Long.MAX_VALUE),
-            AlterConfigOp.OpType.SET);
-    admin
-        .incrementalAlterConfigs(
-            Map.of(
-                new ConfigResource(ConfigResource.Type.TOPIC, kafka.topic()), List.of(unlimited)))
-        .all()
-        .get();
-    long old = Instant.now().minus(Duration.ofDays(2)).toEpochMilli();
+  void aTopicThatDeletesRecordsItselfIsReportedBeforeAnyRecordWaits() throws Exception {
+    var limit =
+        new AlterConfigOp(new ConfigEntry("retention.bytes", "1000000"), AlterConfigOp.OpType.SET);
+    ConfigResource topic = new ConfigResource(ConfigResource.Type.TOPIC, kafka.topic());
+    admin.incrementalAlterConfigs(Map.of(topic, List.of(limit))).all().get();
+
     await()
         .atMost(Duration.ofMinutes(3))
-        .ignoreExceptions()
-        .until(
-            () ->
-                producer.send(new ProducerRecord<>(kafka.topic(), 2, old, "key", "body")).get()
-                    != null);
-    after(Duration.ofDays(2));
-    assertThat(job.topic().orElseThrow().unreadExpiry()).isNotNull();
-
-    store(1);
-    send();
-    after(Duration.ofSeconds(1));
-    assertThat(job.topic().orElseThrow().lagRecords()).isOne();
-    assertThat(job.topic().orElseThrow().unreadExpiry()).isNull();
+        .untilAsserted(
+            () -> {
+              after(Duration.ofMinutes(1));
+              assertThat(job.topic().orElseThrow().warnings())
+                  .anyMatch(line -> line.contains("by retention.bytes=1000000, even if"));
+            });
   }
 
   @Test

@@ -2,6 +2,7 @@ package dev.hookline.worker;
 
 import dev.hookline.application.Application;
 import dev.hookline.application.ApplicationTasks;
+import dev.hookline.audit.TopicRetentionTask;
 import dev.hookline.clients.Connections;
 import dev.hookline.clients.flink.FlinkClient;
 import dev.hookline.clients.progress.CatchUp;
@@ -43,6 +44,7 @@ import java.util.stream.Stream;
  *   <li>{@code backup} backs up ClickHouse ({@link BackupTask}).
  *   <li>{@code tables} keeps the users' tables up to date ({@link UserTablesTask}).
  *   <li>{@code audit} compares new records with their rows ({@link AuditTask}).
+ *   <li>{@code kafka-retention} deletes old records that are stored ({@link TopicRetentionTask}).
  *   <li>{@code erasure} repeats the erasures on new rows ({@link ErasureTask}).
  *   <li>{@code rules} turns query results into messages in the outbox ({@link RuleRunner}).
  *   <li>{@code send-<destination>} sends them ({@link MessageSender}). One of these destinations is
@@ -108,6 +110,10 @@ public final class Worker implements AutoCloseable {
       // The first of these tasks stands for all of them, as the rules do for the outbox's tasks.
       reportOff(writingTasks.get(0).name(), "clickhouse.writerPassword is not set");
     }
+    start(
+        "kafka-retention",
+        () -> new TopicRetentionTask(config.kafka(), pipeline.clickHouse(), Clock.systemUTC()),
+        TopicRetentionTask.INTERVAL);
     config.payloadRetention().ifPresent(retention -> startRetention(config, retention));
     if (database.isPresent()) {
       startOutboxTasks(config, database.get(), report.get());

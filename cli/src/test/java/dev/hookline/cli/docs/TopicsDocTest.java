@@ -17,7 +17,8 @@ class TopicsDocTest {
         .contains(
             "| | `" + Topics.WEBHOOK_EVENTS + "` | `" + Topics.WEBHOOK_EVENTS_DLQ + "` |\n",
             "| partitions | %1$d | %1$d |\n".formatted(Topics.DEFAULT_PARTITIONS),
-            "| `retention.ms` | " + Topics.RETENTION_MS + " (",
+            "| `retention.ms` | -1 (unlimited) | " + Topics.RETENTION_MS + " (",
+            "| `delete.retention.ms` | " + Topics.RETENTION_MS + " (",
             "| `segment.ms` | " + Topics.SEGMENT_MS + " (",
             "| `message.timestamp.before.max.ms` | " + Topics.TIMESTAMP_BEFORE_MAX_MS + " (",
             "| `max.message.bytes` | " + Topics.MAX_RECORD_BYTES + " (28 MiB)");

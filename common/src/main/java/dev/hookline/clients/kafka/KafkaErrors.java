@@ -1,11 +1,18 @@
 package dev.hookline.clients.kafka;
 
 import dev.hookline.clients.HooklineException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.function.Supplier;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.errors.AuthorizationException;
+import org.apache.kafka.common.errors.InvalidConfigurationException;
+import org.apache.kafka.common.errors.InvalidReplicationFactorException;
+import org.apache.kafka.common.errors.InvalidRequestException;
+import org.apache.kafka.common.errors.PolicyViolationException;
 import org.apache.kafka.common.errors.TimeoutException;
+import org.apache.kafka.common.errors.UnsupportedVersionException;
 
 /** Converts Kafka's exceptions to user messages that name the brokers and say what to do. */
 public final class KafkaErrors {
@@ -35,6 +42,30 @@ public final class KafkaErrors {
       throw HooklineException.error(
           "Kafka at %s: cannot create a client (%s); %s".formatted(servers, reason, CHECK_SETTINGS),
           e);
+    }
+  }
+
+  /** Returns whether Kafka has refused a request, so that a retry does not help. */
+  public static boolean isRefusal(RuntimeException failure) {
+    Throwable cause = failure.getCause();
+    return cause instanceof AuthorizationException
+        || cause instanceof PolicyViolationException
+        || cause instanceof UnsupportedVersionException
+        || cause instanceof InvalidRequestException
+        || (cause instanceof InvalidConfigurationException
+            && !(cause instanceof InvalidReplicationFactorException)
+            && !(cause instanceof AuthenticationException));
+  }
+
+  /** Waits for a response, as long as the client's own timeout allows. */
+  static <T> T await(KafkaConfig kafka, String operation, Future<T> response) {
+    try {
+      return response.get();
+    } catch (ExecutionException e) {
+      throw of(kafka.bootstrapServers(), operation, e.getCause());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw HooklineException.error(operation + " was interrupted", e);
     }
   }
 

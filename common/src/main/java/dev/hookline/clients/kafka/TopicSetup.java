@@ -1,32 +1,28 @@
 package dev.hookline.clients.kafka;
 
 import dev.hookline.clients.HooklineException;
+import dev.hookline.clients.kafka.TopicSettings.Requirement;
 import dev.hookline.config.KafkaAccess;
 import dev.hookline.contract.Topics;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.ExecutionException;
-import java.util.stream.Stream;
+import java.util.function.Function;
 import org.apache.kafka.clients.CommonClientConfigs;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.AlterConfigsOptions;
+import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.CreateTopicsOptions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.config.TopicConfig;
-import org.apache.kafka.common.errors.InvalidConfigurationException;
 import org.apache.kafka.common.errors.InvalidReplicationFactorException;
-import org.apache.kafka.common.errors.InvalidRequestException;
-import org.apache.kafka.common.errors.PolicyViolationException;
 import org.apache.kafka.common.errors.TopicExistsException;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Creates the Kafka topics that are missing, and corrects topic settings that Hookline depends on,
@@ -39,8 +35,6 @@ public final class TopicSetup {
 
   private static final List<String> TOPICS =
       List.of(Topics.WEBHOOK_EVENTS, Topics.WEBHOOK_EVENTS_DLQ);
-
-  private static final String TIMESTAMP_LIMIT = TopicConfig.MESSAGE_TIMESTAMP_BEFORE_MAX_MS_CONFIG;
 
   private final KafkaConfig kafka;
   private final Admin admin;
@@ -69,7 +63,7 @@ public final class TopicSetup {
    * Creates the missing topics, and corrects the settings of the existing ones.
    *
    * @param sync whether the broker must fsync each record before acknowledging it; applies only to
-   *     a topic with one replica
+   *     a topic whose records may be on one broker alone
    * @return one line for each change or warning
    * @throws HooklineException when Kafka does not respond or rejects a request
    */
@@ -111,39 +105,12 @@ public final class TopicSetup {
 
   private List<String> setUp(String topic, Set<String> existing) {
     String name = kafka.prefix().orElse("") + topic;
-    int maxRecordBytes = (int) kafka.maxRecordSize().bytes();
-    if (existing.contains(name)) {
-      return correct(name, maxRecordBytes);
-    }
-    Map<String, String> limit =
-        name.equals(kafka.topic())
-            ? Map.of(TIMESTAMP_LIMIT, Long.toString(Topics.TIMESTAMP_BEFORE_MAX_MS))
-            : Map.of();
-    try {
-      return create(name, maxRecordBytes, limit).stream().toList();
-    } catch (HooklineException e) {
-      if (limit.isEmpty() || !isRefusedSetting(e.getCause())) {
-        throw e;
-      }
-      Optional<String> created = create(name, maxRecordBytes, Map.of());
-      return Stream.concat(created.stream(), Stream.of(withoutTimestampLimit(e))).toList();
-    }
+    return existing.contains(name) ? correct(name) : create(name);
   }
 
-  private static boolean isRefusedSetting(@Nullable Throwable error) {
-    return error instanceof PolicyViolationException
-        || error instanceof InvalidConfigurationException
-        || error instanceof InvalidRequestException;
-  }
-
-  /**
-   * Returns the warning for a Kafka that refuses to set {@code message.timestamp.before.max.ms}.
-   * The refusal is not an error, because a managed Kafka may forbid this setting.
-   */
-  private String withoutTimestampLimit(HooklineException refusal) {
-    return "cannot set %s of topic %s to %d, so it accepts events from a gateway whose clock is days behind: %s"
-        .formatted(
-            TIMESTAMP_LIMIT, kafka.topic(), Topics.TIMESTAMP_BEFORE_MAX_MS, refusal.getMessage());
+  private List<Requirement> requirements(String topic, TopicSettings actual) {
+    return actual.requirements(
+        topic.equals(kafka.topic()), (int) kafka.maxRecordSize().bytes(), sync);
   }
 
   /**
@@ -151,24 +118,16 @@ public final class TopicSetup {
    * factor. It does not count the brokers itself, because a client does not see a broker that is
    * restarting, and the topic would then get too few replicas.
    *
-   * @return a line that describes the new topic; empty when another process has just created the
-   *     topic
+   * @return no line if another process has just created the topic
    */
-  private Optional<String> create(String topic, int maxRecordBytes, Map<String, String> further) {
+  private List<String> create(String topic) {
     for (int replicas = REPLICAS; ; replicas--) {
-      Map<String, String> settings = settings(replicas, maxRecordBytes, sync);
-      settings.putAll(further);
-      NewTopic newTopic =
-          new NewTopic(topic, Topics.DEFAULT_PARTITIONS, (short) replicas).configs(settings);
+      List<Requirement> all = requirements(topic, new TopicSettings(Map.of(), replicas));
       try {
-        CreateTopicsOptions options = new CreateTopicsOptions().validateOnly(validateOnly);
-        await("Create on the topic " + topic, admin.createTopics(List.of(newTopic), options).all());
-        return Optional.of(
-            "created topic %s with %d partitions, replication factor %d"
-                .formatted(topic, Topics.DEFAULT_PARTITIONS, replicas));
+        return create(topic, replicas, all, Map.of());
       } catch (HooklineException e) {
         if (e.getCause() instanceof TopicExistsException) {
-          return Optional.empty();
+          return List.of();
         }
         if (replicas == 1 || !(e.getCause() instanceof InvalidReplicationFactorException)) {
           String response = String.valueOf(e.getCause());
@@ -179,122 +138,112 @@ public final class TopicSetup {
   }
 
   /**
-   * Returns the settings of a new topic. {@link #corrections} checks an existing topic against
-   * them.
-   *
-   * <p>With three replicas, {@code min.insync.replicas} is 2. With two replicas it is 1, because
-   * otherwise Kafka would reject all writes whenever either broker restarts. With one replica and
-   * {@code sync} set, the broker syncs each record to its disk before it acknowledges it.
+   * Creates a topic with the best combination of settings that Kafka accepts. A refusal does not
+   * say which setting caused it, so this backtracks through the open requirements.
    */
-  static Map<String, String> settings(int replicas, int maxRecordBytes, boolean sync) {
-    Map<String, String> settings =
-        new TreeMap<>(
-            Map.of(
-                TopicConfig.RETENTION_MS_CONFIG, Long.toString(Topics.RETENTION_MS),
-                TopicConfig.SEGMENT_MS_CONFIG, Long.toString(Topics.SEGMENT_MS),
-                TopicConfig.MAX_MESSAGE_BYTES_CONFIG, Integer.toString(maxRecordBytes),
-                TopicConfig.CLEANUP_POLICY_CONFIG, TopicConfig.CLEANUP_POLICY_DELETE,
-                TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG, replicas >= REPLICAS ? "2" : "1"));
-    if (replicas == 1) {
-      settings.put(
-          TopicConfig.FLUSH_MESSAGES_INTERVAL_CONFIG, Long.toString(sync ? 1 : Long.MAX_VALUE));
+  private List<String> create(
+      String topic, int replicas, List<Requirement> open, Map<String, String> chosen) {
+    if (!open.isEmpty()) {
+      return meet(
+          topic,
+          open.get(0),
+          choice -> {
+            Map<String, String> settings = new TreeMap<>(chosen);
+            settings.putAll(choice);
+            return create(topic, replicas, open.subList(1, open.size()), settings);
+          });
     }
-    return settings;
+    NewTopic newTopic =
+        new NewTopic(topic, Topics.DEFAULT_PARTITIONS, (short) replicas).configs(chosen);
+    CreateTopicsOptions options = new CreateTopicsOptions().validateOnly(validateOnly);
+    await("Create on the topic " + topic, admin.createTopics(List.of(newTopic), options).all());
+    return List.of(
+        "created topic %s with %d partitions, replication factor %d"
+            .formatted(topic, Topics.DEFAULT_PARTITIONS, replicas));
   }
 
-  /**
-   * Finds the settings of an existing topic that must be changed. A value that exceeds the
-   * requirement, such as a longer retention, is kept.
-   *
-   * @param actual the topic's settings, with the broker's defaults
-   * @param bounds the required settings, from {@link #settings}
-   * @return the new value of each setting that must be changed, by name
-   */
-  static Map<String, String> corrections(Map<String, String> actual, Map<String, String> bounds) {
-    Map<String, String> corrections = new TreeMap<>();
-    bounds.forEach(
-        (name, bound) -> {
-          String value = actual.get(name);
-          boolean allowed =
-              switch (name) {
-                case TopicConfig.CLEANUP_POLICY_CONFIG ->
-                    !value.contains(TopicConfig.CLEANUP_POLICY_COMPACT);
-                // records outlive their retention by up to one segment
-                case TopicConfig.SEGMENT_MS_CONFIG ->
-                    Long.parseLong(value) <= Long.parseLong(bound);
-                case TopicConfig.FLUSH_MESSAGES_INTERVAL_CONFIG -> value.equals(bound);
-                // -1: records are kept for ever
-                case TopicConfig.RETENTION_MS_CONFIG ->
-                    value.equals("-1") || Long.parseLong(value) >= Long.parseLong(bound);
-                default -> Long.parseLong(value) >= Long.parseLong(bound);
-              };
-          if (!allowed) {
-            corrections.put(name, bound);
-          }
-        });
-    return corrections;
-  }
-
-  private List<String> correct(String topic, int maxRecordBytes) {
+  private List<String> correct(String topic) {
     ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
-    Map<String, String> actual = new TreeMap<>();
-    await("DescribeConfigs on the topic " + topic, admin.describeConfigs(List.of(resource)).all())
-        .get(resource)
-        .entries()
-        .forEach(entry -> actual.put(entry.name(), entry.value() == null ? "" : entry.value()));
+    Config config =
+        await(
+                "DescribeConfigs on the topic " + topic,
+                admin.describeConfigs(List.of(resource)).all())
+            .get(resource);
     int replicas =
         await(
                 "Describe on the topic " + topic,
                 admin.describeTopics(List.of(topic)).allTopicNames())
             .get(topic)
             .partitions()
-            .get(0)
-            .replicas()
-            .size();
+            .stream()
+            .mapToInt(partition -> partition.replicas().size())
+            .min()
+            .orElseThrow();
     List<String> report = new ArrayList<>();
-    Map<String, String> corrections = corrections(actual, settings(replicas, maxRecordBytes, sync));
-    try {
-      report.addAll(alter(resource, corrections));
-    } catch (HooklineException e) {
-      throw corrections.containsKey(TopicConfig.MAX_MESSAGE_BYTES_CONFIG) ? withSizeAdvice(e) : e;
-    }
-    if (topic.equals(kafka.topic())) {
-      report.addAll(limitTimestamps(resource, actual.getOrDefault(TIMESTAMP_LIMIT, "")));
+    for (Requirement requirement : requirements(topic, TopicSettings.of(config, replicas))) {
+      try {
+        report.addAll(meet(topic, requirement, choice -> alter(resource, choice)));
+      } catch (HooklineException e) {
+        boolean isAboutSize =
+            requirement.choices().get(0).containsKey(TopicConfig.MAX_MESSAGE_BYTES_CONFIG);
+        throw isAboutSize ? withSizeAdvice(e) : e;
+      }
     }
     return report;
   }
 
   /**
-   * Lowers an existing topic's {@code message.timestamp.before.max.ms} to 23 hours, unless it is
-   * already that low. Returns a line that reports the change or Kafka's refusal, if any.
+   * Applies the first of a requirement's attempts that Kafka does not refuse.
+   *
+   * @return the report of {@code apply}, and a warning if the requirement is not met
    */
-  private List<String> limitTimestamps(ConfigResource topic, String actual) {
-    if (!actual.isEmpty() && Long.parseLong(actual) <= Topics.TIMESTAMP_BEFORE_MAX_MS) {
-      return List.of();
-    }
-    try {
-      return alter(topic, Map.of(TIMESTAMP_LIMIT, Long.toString(Topics.TIMESTAMP_BEFORE_MAX_MS)));
-    } catch (HooklineException e) {
-      return List.of(withoutTimestampLimit(e));
+  private static List<String> meet(
+      String topic, Requirement requirement, Function<Map<String, String>, List<String>> apply) {
+    List<Map<String, String>> attempts = requirement.attempts();
+    String refusal = "";
+    for (int i = 0; ; i++) {
+      try {
+        List<String> report = new ArrayList<>(apply.apply(attempts.get(i)));
+        if (i == requirement.choices().size()) {
+          report.add(
+              "cannot set %s of topic %s, so %s: %s"
+                  .formatted(attempts.get(i - 1), topic, requirement.risk(), refusal));
+        }
+        return report;
+      } catch (HooklineException e) {
+        if (!KafkaErrors.isRefusal(e) || attempts.size() == 1) {
+          throw e;
+        }
+        if (i == attempts.size() - 1) {
+          throw requirement.risk().isEmpty() ? withChoices(e, attempts) : e;
+        }
+        refusal = e.getMessage();
+      }
     }
   }
 
   /** Changes a topic's settings, and returns a line of the report for each change. */
   private List<String> alter(ConfigResource topic, Map<String, String> settings) {
     List<AlterConfigOp> changes = new ArrayList<>();
-    List<String> report = new ArrayList<>();
     settings.forEach(
-        (name, value) -> {
-          changes.add(new AlterConfigOp(new ConfigEntry(name, value), AlterConfigOp.OpType.SET));
-          report.add("set " + name + " of topic " + topic.name() + " to " + value);
-        });
+        (name, value) ->
+            changes.add(new AlterConfigOp(new ConfigEntry(name, value), AlterConfigOp.OpType.SET)));
     if (!changes.isEmpty()) {
       AlterConfigsOptions options = new AlterConfigsOptions().validateOnly(validateOnly);
       await(
           "AlterConfigs " + settings + " on the topic " + topic.name(),
           admin.incrementalAlterConfigs(Map.of(topic, changes), options).all());
     }
-    return report;
+    return settings.entrySet().stream()
+        .map(
+            set -> "set %s of topic %s to %s".formatted(set.getKey(), topic.name(), set.getValue()))
+        .toList();
+  }
+
+  private static HooklineException withChoices(
+      HooklineException e, List<Map<String, String>> choices) {
+    return HooklineException.error(
+        e.getMessage() + "; the topic needs one of the settings " + choices, e.getCause());
   }
 
   private static HooklineException withSizeAdvice(HooklineException e) {
@@ -305,14 +254,6 @@ public final class TopicSetup {
   }
 
   private <T> T await(String operation, KafkaFuture<T> future) {
-    try {
-      // The client's default.api.timeout.ms bounds the wait.
-      return future.get();
-    } catch (ExecutionException e) {
-      throw KafkaErrors.of(kafka.bootstrapServers(), operation, e.getCause());
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw HooklineException.error("interrupted while setting up the topics", e);
-    }
+    return KafkaErrors.await(kafka, operation, future);
   }
 }

@@ -1,6 +1,7 @@
 package dev.hookline.clients.kafka;
 
 import dev.hookline.clients.HooklineException;
+import dev.hookline.contract.Headers;
 import dev.hookline.contract.Topics;
 import dev.hookline.contract.WireRecord;
 import java.time.Duration;
@@ -11,7 +12,6 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -44,9 +44,6 @@ public final class WebhookLog implements AutoCloseable {
   private static final Duration STALL_TIMEOUT = Duration.ofMinutes(1);
 
   private static final Duration POLL_TIMEOUT = Duration.ofMillis(500);
-
-  /** Once the job is this far behind, {@link #expiryOf} reports when unread records expire. */
-  public static final Duration EXPIRY_WARNING_AGE = Duration.ofDays(1);
 
   private final String servers;
   private final String topic;
@@ -164,31 +161,11 @@ public final class WebhookLog implements AutoCloseable {
     return times;
   }
 
-  /**
-   * Returns whether acknowledged records survive a broker's power cut, because either each
-   * partition has several replicas, or the broker fsyncs each record.
-   */
-  public boolean survivesPowerCut() {
-    if (partitionInfos().stream().allMatch(partition -> partition.replicas().length > 1)) {
-      return true;
-    }
-    ConfigEntry flush = clients.topicSettings().get(TopicConfig.FLUSH_MESSAGES_INTERVAL_CONFIG);
-    return flush != null && "1".equals(flush.value());
-  }
-
-  /**
-   * Returns when retention may delete the oldest record that the job has not committed yet. Empty
-   * if the lag is less than a day, or if retention is unlimited.
-   */
-  public Optional<Instant> expiryOf(Lag lag) {
-    if (lag.age().compareTo(EXPIRY_WARNING_AGE) < 0) {
-      return Optional.empty();
-    }
-    long retention =
-        Long.parseLong(clients.topicSettings().get(TopicConfig.RETENTION_MS_CONFIG).value());
-    return retention < 0
-        ? Optional.empty()
-        : Optional.of(Instant.now().minus(lag.age()).plusMillis(retention));
+  /** Returns the topic's current settings. */
+  public TopicSettings settings() {
+    int replicas =
+        partitionInfos().stream().mapToInt(info -> info.replicas().length).min().orElseThrow();
+    return TopicSettings.of(clients.topicSettings(), replicas);
   }
 
   /** Measures how far the job's committed offsets are behind the end of the topic. */
@@ -211,7 +188,7 @@ public final class WebhookLog implements AutoCloseable {
   }
 
   /**
-   * Reads all records in the offset ranges.
+   * Reads all records in the offset ranges, except for {@linkplain Headers#FILLER fillers}.
    *
    * @param progress gets the number of records read so far, from time to time
    */
@@ -255,7 +232,8 @@ public final class WebhookLog implements AutoCloseable {
     while (!unfinished.isEmpty()) {
       long previousPosition = position(unfinished);
       for (ConsumerRecord<byte[], byte[]> record : consumer().poll(POLL_TIMEOUT)) {
-        if (offsets.contains(record.partition(), record.offset())) {
+        if (offsets.contains(record.partition(), record.offset())
+            && record.headers().lastHeader(Headers.FILLER) == null) {
           reader.accept(record);
           recordCount++;
         }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hookline.contract.Topics;
+import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -16,12 +17,22 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 class TopicSetupTest {
 
+  private static final String NEVER = Long.toString(Long.MAX_VALUE);
+
+  /** Returns the changes of a topic on a Kafka that refuses nothing. */
+  private static Map<String, String> changes(
+      Map<String, String> values, int replicas, boolean isEventsTopic, boolean sync) {
+    Map<String, String> changes = new TreeMap<>();
+    new TopicSettings(values, replicas)
+        .requirements(isEventsTopic, Topics.MAX_RECORD_BYTES, sync)
+        .forEach(requirement -> changes.putAll(requirement.choices().get(0)));
+    return changes;
+  }
+
   private static Map<String, String> corrections(int replicas, String setting, String value) {
-    Map<String, String> bounds =
-        TopicSetup.settings(replicas, Topics.MAX_RECORD_BYTES, /* sync= */ true);
-    Map<String, String> actual = new TreeMap<>(bounds);
+    Map<String, String> actual = changes(Map.of(), replicas, false, /* sync= */ true);
     actual.put(setting, value);
-    return TopicSetup.corrections(actual, bounds);
+    return changes(actual, replicas, /* isEventsTopic= */ false, /* sync= */ true);
   }
 
   @ParameterizedTest(name = "{0}: {1} becomes {2}")
@@ -56,24 +67,38 @@ class TopicSetupTest {
   }
 
   @Test
-  void onlyATopicWithOneReplicaSyncsEachRecord() {
-    String never = Long.toString(Long.MAX_VALUE);
-    assertThat(corrections(1, "flush.messages", never)).isEqualTo(Map.of("flush.messages", "1"));
-    assertThat(corrections(2, "flush.messages", never)).isEmpty();
+  void aTopicWithFewerThanThreeReplicasSyncsEachRecord() {
+    assertThat(corrections(1, "flush.messages", NEVER)).isEqualTo(Map.of("flush.messages", "1"));
+    assertThat(corrections(2, "flush.messages", NEVER)).isEqualTo(Map.of("flush.messages", "1"));
+    assertThat(corrections(3, "flush.messages", NEVER)).isEmpty();
   }
 
   @Test
   void syncingCanBeTurnedOffAgain() {
-    Map<String, String> on = TopicSetup.settings(1, Topics.MAX_RECORD_BYTES, /* sync= */ true);
-    Map<String, String> off = TopicSetup.settings(1, Topics.MAX_RECORD_BYTES, /* sync= */ false);
-    assertThat(TopicSetup.corrections(on, off))
-        .isEqualTo(Map.of("flush.messages", Long.toString(Long.MAX_VALUE)));
+    Map<String, String> on = changes(Map.of(), 1, true, /* sync= */ true);
+    assertThat(changes(on, 1, true, /* sync= */ false)).isEqualTo(Map.of("flush.messages", NEVER));
+  }
+
+  @ParameterizedTest(name = "retention.ms={0} with delete.retention.ms={1} keeps {2} days")
+  @CsvSource({
+    "1000, 86400000, 7",
+    "2592000000, 86400000, 30",
+    "604800000, 2592000000, 7",
+    "-1, 86400000, 7",
+    "-1, 2592000000, 30"
+  })
+  void theWorkerTakesOverTheRetentionOfTheEventsTopic(String own, String workers, int days) {
+    Map<String, String> values =
+        new TreeMap<>(Map.of("retention.ms", own, "delete.retention.ms", workers));
+    values.putAll(changes(values, 1, /* isEventsTopic= */ true, /* sync= */ true));
+
+    assertThat(new TopicSettings(values, 1).brokerLimits()).isEmpty();
+    assertThat(new TopicSettings(values, 1).workerRetention()).contains(Duration.ofDays(days));
   }
 
   @Test
   void aNewTopicNeedsNoCorrection() {
-    Map<String, String> settings =
-        TopicSetup.settings(1, Topics.MAX_RECORD_BYTES, /* sync= */ true);
-    assertThat(TopicSetup.corrections(settings, settings)).isEmpty();
+    Map<String, String> settings = changes(Map.of(), 1, true, /* sync= */ true);
+    assertThat(changes(settings, 1, true, /* sync= */ true)).isEmpty();
   }
 }

@@ -54,7 +54,6 @@ class WebhookLogIT {
   /** Much longer than the request timeout of 10 s, so that requests can be retried. */
   private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
-  /** A time in the past, but within the retention, so that the broker keeps the records. */
   private final Instant longAgo = Instant.now().minusSeconds(600);
 
   private String kafka;
@@ -129,7 +128,9 @@ class WebhookLogIT {
                 .partitions())
         .hasSize(Topics.DEFAULT_PARTITIONS);
     Config events = topic(Topics.WEBHOOK_EVENTS);
-    assertThat(events.get("retention.ms").value()).isEqualTo("" + Topics.RETENTION_MS);
+    assertThat(events.get("retention.ms").value()).isEqualTo("-1");
+    assertThat(topic(Topics.WEBHOOK_EVENTS_DLQ).get("retention.ms").value())
+        .isEqualTo("" + Topics.RETENTION_MS);
     assertThat(events.get("segment.ms").value()).isEqualTo("" + Topics.SEGMENT_MS);
     assertThat(events.get("max.message.bytes").value()).isEqualTo("" + Topics.MAX_RECORD_BYTES);
     assertThat(events.get("flush.messages").value()).isEqualTo("1");
@@ -141,8 +142,10 @@ class WebhookLogIT {
   @Order(2)
   void aTopicWithOtherSettingsIsCorrected() throws Exception {
     set("retention.ms", "1000");
-    assertThat(TopicSetup.apply(kafka)).singleElement().asString().contains("retention.ms");
-    awaitSetting("retention.ms", "" + Topics.RETENTION_MS);
+    set("retention.bytes", "1000000000");
+    assertThat(TopicSetup.apply(kafka)).hasSize(2);
+    awaitSetting("retention.ms", "-1");
+    awaitSetting("retention.bytes", "-1");
   }
 
   @Test
@@ -174,9 +177,11 @@ class WebhookLogIT {
     set("retention.ms", longer);
     set("segment.ms", "3600000");
     set("max.message.bytes", "" + (Topics.MAX_RECORD_BYTES + 1));
+    assertThat(TopicSetup.apply(kafka)).allMatch(line -> line.contains("retention.ms"));
+    awaitSetting("retention.ms", "-1");
     assertThat(TopicSetup.apply(kafka)).isEmpty();
     Config events = topic(Topics.WEBHOOK_EVENTS);
-    assertThat(events.get("retention.ms").value()).isEqualTo(longer);
+    assertThat(events.get("delete.retention.ms").value()).isEqualTo(longer);
     assertThat(events.get("segment.ms").value()).isEqualTo("3600000");
     assertThat(events.get("max.message.bytes").value())
         .isEqualTo("" + (Topics.MAX_RECORD_BYTES + 1));
@@ -187,9 +192,9 @@ class WebhookLogIT {
   void aTopicWithOneReplicaSurvivesAPowerCutOnlyIfItIsFlushed() throws Exception {
     try (WebhookLog log = new WebhookLog(new KafkaConfig(kafka, KafkaAccess.NONE))) {
       set("flush.messages", "2");
-      assertThat(log.survivesPowerCut()).isFalse();
+      assertThat(log.settings().survivesPowerCut()).isFalse();
       set("flush.messages", "1");
-      assertThat(log.survivesPowerCut()).isTrue();
+      assertThat(log.settings().survivesPowerCut()).isTrue();
     }
   }
 
@@ -254,18 +259,6 @@ class WebhookLogIT {
       assertThat(log.committed()).containsEntry(0, 3L);
     } finally {
       threads.shutdownNow();
-    }
-  }
-
-  @Test
-  @Order(8)
-  void anUnreadRecordExpiresAfterTheTopicsRetention() throws Exception {
-    set("retention.ms", "" + Duration.ofDays(10).toMillis());
-
-    try (WebhookLog log = new WebhookLog(new KafkaConfig(kafka, KafkaAccess.NONE))) {
-      assertThat(log.expiryOf(new WebhookLog.Lag(1, Duration.ofHours(23)))).isEmpty();
-      Instant expiry = log.expiryOf(new WebhookLog.Lag(1, Duration.ofDays(2))).orElseThrow();
-      assertThat(Duration.between(Instant.now(), expiry)).isCloseTo(Duration.ofDays(8), TIMEOUT);
     }
   }
 

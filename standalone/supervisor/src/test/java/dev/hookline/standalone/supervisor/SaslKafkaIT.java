@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.hookline.audit.TopicRetentionTask;
 import dev.hookline.cli.installation.Installation;
 import dev.hookline.cli.installation.Installations;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.kafka.TopicSetup;
 import dev.hookline.clients.kafka.WebhookLog;
 import dev.hookline.config.Size;
@@ -25,8 +27,10 @@ import dev.hookline.status.Health;
 import dev.hookline.testsupport.docs.Checkout;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -103,7 +107,8 @@ class SaslKafkaIT {
         sasl.enabled.mechanisms=PLAIN
         sasl.mechanism.inter.broker.protocol=PLAIN
         listener.name.sasl_plaintext.plain.sasl.jaas.config=%3$s username="broker" password="b" \
-        user_broker="b" user_gateway="b" user_migrations="b" user_audit="b" user_stranger="b";
+        user_broker="b" user_gateway="b" user_migrations="b" user_audit="b" \
+        user_worker="b" user_stranger="b";
         authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer
         super.users=User:broker;User:ANONYMOUS
         log.dirs=%4$s
@@ -208,6 +213,20 @@ class SaslKafkaIT {
           .ignoreExceptions()
           .until(() -> log.lag().records() > 0);
     }
+    assertThat(retentionWarning("audit"))
+        .as("long before a record expires")
+        .contains("Delete on the topic webhook-events", "add the missing ACL");
+    assertThat(retentionWarning("worker")).isEmpty();
+  }
+
+  /** No record has expired, so the task does not query ClickHouse. */
+  private static String retentionWarning(String user) {
+    var unused =
+        new ClickHouseClient(
+            URI.create("http://127.0.0.1:" + LoopbackPort.free()), "nobody", "", "none");
+    var task = new TopicRetentionTask(as(user).kafka(), unused, Clock.systemUTC());
+    task.runOnce();
+    return task.warning();
   }
 
   private static PublishOutcome published(KafkaEventPublisher publisher) {

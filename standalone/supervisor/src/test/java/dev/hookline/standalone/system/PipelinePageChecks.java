@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.hookline.cli.installation.Installation;
 import dev.hookline.standalone.servers.DataDirectory;
 import dev.hookline.standalone.servers.Password;
-import dev.hookline.status.Figure;
 import dev.hookline.testsupport.browser.Browser;
 import dev.hookline.testsupport.docs.Checkout;
 import java.io.IOException;
@@ -67,8 +66,6 @@ abstract class PipelinePageChecks {
   @Test
   void everyMetricThatAnAlertRuleNamesIsExported() throws IOException {
     String rules = Files.readString(Checkout.root().resolve("deploy/prometheus/alerts.yml"));
-    // This metric exists only while an event has waited for a day; CompletenessTest shows it.
-    String expiry = "hookline_pipeline_" + Figure.UNREAD_EXPIRY_TIMESTAMP_SECONDS.label();
     // Without an application, this metric is absent, and its part of the rule matches nothing.
     String ofApplication = "hookline_pipeline_facts_age_seconds";
     List<String> names =
@@ -76,7 +73,7 @@ abstract class PipelinePageChecks {
             .matcher(rules)
             .results()
             .map(name -> name.group())
-            .filter(name -> !name.equals(expiry) && !name.equals(ofApplication))
+            .filter(name -> !name.equals(ofApplication))
             .toList();
     await("the metrics")
         .untilAsserted(
