@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
       "",
       "Hookline can keep receiving events during a backup. The backup.to setting"
           + " (HOOKLINE_BACKUP_TO) says where backups are stored.",
-      "'hookline recover --backup latest' restores the newest backup.",
+      "'hookline recover --backup latest' restores the newest backup, unless several databases have made backups here.",
       "Exit code 1: a part is damaged, or the backup was made but stored rows have vanished."
     })
 public final class BackupCommand extends JsonCommand {

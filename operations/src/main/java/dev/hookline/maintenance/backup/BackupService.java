@@ -5,17 +5,20 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.hookline.audit.DetachedPartTracker;
 import dev.hookline.audit.LossDetector;
 import dev.hookline.clients.HooklineException;
+import dev.hookline.clients.Numbers;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.ClickHouseException;
 import dev.hookline.clients.clickhouse.Literals;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.maintenance.table.MergeTreeTable;
 import dev.hookline.maintenance.table.StagingTables;
+import dev.hookline.schema.Schema;
 import dev.hookline.status.StoredLosses;
 import dev.hookline.tables.UserTables;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -28,6 +31,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Creates, lists and restores the backups of one database. The list is read from the folder or
@@ -102,16 +106,42 @@ public final class BackupService {
     return list().stream().reduce((older, newer) -> newer);
   }
 
-  /** Returns the backup of this name, or the newest for {@link #LATEST}. Fails if it is missing. */
+  /**
+   * Returns the backup of this name, or the newest for {@link #LATEST}. Fails if it is missing, or
+   * if the newest does not supersede all others, because nothing tells which of them is wanted.
+   */
   public Backup find(String name) {
-    return list().stream()
-        .filter(backup -> name.equals(LATEST) || name.equals(backup.name()))
-        .reduce((older, newer) -> newer)
-        .orElseThrow(
-            () ->
-                HooklineException.error(
-                    "%s has no complete backup '%s'; see 'hookline backup list'"
-                        .formatted(location(), name)));
+    List<Backup> matching =
+        list().stream()
+            .filter(backup -> name.equals(LATEST) || name.equals(backup.name()))
+            .toList();
+    List<BackupHistory> histories = BackupHistory.of(matching, this::supersededBy);
+    if (histories.isEmpty()) {
+      throw HooklineException.error(
+          "%s has no complete backup '%s'; see 'hookline backup list'".formatted(location(), name));
+    } else if (histories.size() > 1) {
+      throw HooklineException.error(
+          "'%s' is ambiguous, because %s has the backups of several databases, such as a lost one and its replacement, or two installations. Name the one that you mean:%s"
+              .formatted(
+                  LATEST,
+                  location(),
+                  histories.stream().map(this::describe).collect(Collectors.joining())));
+    }
+    return histories.get(0).newest();
+  }
+
+  private String describe(BackupHistory history) {
+    return "\n  hookline recover --backup %s    (%s since %s, which this database %s)"
+        .formatted(
+            history.newest().name(),
+            Numbers.count(history.backups().size(), "backup"),
+            history.oldest().time().truncatedTo(ChronoUnit.SECONDS),
+            isInDatabase(history.newest()) ? "already has made or restored" : "lacks");
+  }
+
+  /** Returns the names of the backups that its database had made or restored, including its own. */
+  private Set<String> supersededBy(Backup backup) {
+    return new Restore(writer, location, backup).startedBackups();
   }
 
   /**
@@ -143,6 +173,10 @@ public final class BackupService {
     }
     Optional<Backup> newest = latest();
     if (newest.isPresent() && isYoungerThan(newest.get(), interval)) {
+      // Otherwise the backups of another installation would stand in for ours forever.
+      newest
+          .filter(backup -> backup.time().isAfter(createdAt()))
+          .ifPresent(this::requireInDatabase);
       return Optional.empty();
     }
     // Skips an empty database: its backup would be newer than backups that are copied here later.
@@ -192,7 +226,7 @@ public final class BackupService {
    *
    * <p>Only chains whose backups were all made by {@link #createIfDue} are counted and removed. A
    * chain is also kept if one of its backups was neither made from this database nor restored into
-   * it, because it may be the only copy of lost data.
+   * it before the new backup, because it may be the only copy of lost data.
    *
    * @param created the backup that was just made, which supersedes the removed chains
    */
@@ -206,11 +240,10 @@ public final class BackupService {
       return List.of();
     }
     List<Backup> complete = list();
-    List<String> inDatabase =
-        writer.text("SELECT name FROM started_backups", "TSV").lines().toList();
-    NavigableSet<String> removable = new TreeSet<>(inDatabase);
+    Set<String> superseded = supersededBy(created);
+    NavigableSet<String> removable = new TreeSet<>(superseded);
     for (Backup backup : complete) {
-      if (!inDatabase.contains(backup.name()) || !folder.isScheduled(backup)) {
+      if (!superseded.contains(backup.name()) || !folder.isScheduled(backup)) {
         removable.remove(backup.base());
       }
     }
@@ -337,12 +370,22 @@ public final class BackupService {
   }
 
   private void requireInDatabase(Backup newest) {
-    Sql sql = Sql.of("SELECT name FROM started_backups WHERE name = {name:String}");
-    if (writer.text(sql.bind("name", newest.name()), "TSV").isEmpty()) {
+    if (!isInDatabase(newest)) {
       throw HooklineException.error(
-          "the database lacks the newest backup, %s: restore it with 'hookline recover --backup latest', or go on without it with 'hookline backup --full'"
+          "the database lacks the newest backup, %s: restore it with 'hookline recover --backup latest', or go on without it with 'hookline backup --full'; if another installation has made it, give each its own HOOKLINE_BACKUP_TO"
               .formatted(newest.name()));
     }
+  }
+
+  private boolean isInDatabase(Backup backup) {
+    Sql sql = Sql.of("SELECT name FROM started_backups WHERE name = {name:String}");
+    return !writer.strings(sql.bind("name", backup.name())).isEmpty();
+  }
+
+  /** Returns when the database was first migrated. */
+  private Instant createdAt() {
+    return writer.one(
+        Sql.of("SELECT toDateTime64(min(applied_at), 3, 'UTC') FROM " + Schema.LOG), Instant.class);
   }
 
   /**

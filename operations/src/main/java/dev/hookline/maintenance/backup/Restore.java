@@ -172,6 +172,22 @@ final class Restore {
     }
   }
 
+  /** Returns the backup's copy of {@code started_backups}. Changes no live table. */
+  Set<String> startedBackups() {
+    Set<String> names = new HashSet<>();
+    for (Source source : sources()) {
+      if (source.table().equals(BackupService.STARTED)) {
+        try {
+          stage(source);
+          names.addAll(execute("SELECT name FROM " + staged));
+        } finally {
+          staging.dropAll();
+        }
+      }
+    }
+    return names;
+  }
+
   private void requireNoNewerMigration(String log) {
     Set<Integer> newer = new HashSet<>(versions(staged));
     versions(log).forEach(newer::remove);

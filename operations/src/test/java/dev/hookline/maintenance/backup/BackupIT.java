@@ -378,6 +378,61 @@ class BackupIT {
   }
 
   @Test
+  void latestIsRefusedWhileTheNewestBackupLacksWhatAnotherHas() {
+    insertEvents(0, 100);
+    scheduled(true);
+    Backup real = scheduled(true);
+    startANewDatabase();
+    insertEvents(100, 1);
+    scheduled(true);
+    scheduled(true);
+    Backup ofNewDatabase = scheduled(false);
+
+    assertThatThrownBy(() -> backups.find(BackupService.LATEST))
+        .hasMessageMatching(
+            "(?s).*recover --backup %s .*already has.*recover --backup %s .*lacks.*"
+                .formatted(ofNewDatabase.name(), real.name()));
+    startANewDatabase();
+    assertThatThrownBy(() -> backups.find(BackupService.LATEST))
+        .hasMessageContainingAll(ofNewDatabase.name(), real.name());
+
+    backups.restore(backups.find(real.name()), step -> {});
+    backups.restore(backups.find(ofNewDatabase.name()), step -> {});
+    Backup ofBoth = backups.create(false);
+    assertThat(backups.find(BackupService.LATEST)).isEqualTo(ofBoth);
+    assertThat(run("SHOW TABLES LIKE 'restore%'")).isEmpty();
+  }
+
+  @Test
+  void aBackupFromBeforeARestoreDoesNotReplaceTheRestoredChain() {
+    insertEvents(0, 100);
+    Backup real = scheduled(true);
+    startANewDatabase();
+    Backup ofNewDatabase = scheduled(true);
+    backups.restore(real, step -> {});
+
+    assertThat(keeping(1).removeOldChains(ofNewDatabase)).isEmpty();
+    assertThat(keeping(1).removeOldChains(scheduled(true))).contains(real.name());
+  }
+
+  @Test
+  void theBackupsOfAnotherInstallationDoNotPassForOurs() {
+    insertEvents(0, 1);
+    Backup foreign = scheduled(true);
+    startANewDatabase();
+    insertEvents(1, 1);
+
+    assertThatThrownBy(() -> backups.createIfDue(DAY))
+        .hasMessageContainingAll(foreign.name(), "another installation");
+  }
+
+  private static void startANewDatabase() {
+    deleteEvents();
+    run("TRUNCATE TABLE started_backups");
+    run("TRUNCATE TABLE intact_backups");
+  }
+
+  @Test
   void keepsTheChainOfABackupThatAUserMadeUntilTheUserDeletesIt() throws IOException {
     insertEvents(0, 1);
     Backup base = backups.createIfDue(DAY).orElseThrow();
