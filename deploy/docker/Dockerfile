@@ -69,7 +69,7 @@ COPY deploy/docker/flink deploy/docker/start-flink deploy/docker/log4j2.properti
 USER root
 RUN mkdir -p /var/lib/hookline/flink /var/lib/hookline/temp && chown -R 9999:9999 /var/lib/hookline \
   && sed -i -e 's/{{rpcPort}}/6123/; s/{{restPort}}/8081/; s/{{slots}}/2/; s/{{parallelism}}/2/' \
-    -e 's/{{taskHeapMib}}/256/; s/{{heartbeatIntervalMs}}/500/; s/{{heartbeatTimeoutMs}}/5000/' /opt/hookline/flink/config.yaml
+    -e 's/{{taskHeapMib}}/960/; s/{{heartbeatIntervalMs}}/500/; s/{{heartbeatTimeoutMs}}/5000/' /opt/hookline/flink/config.yaml
 # The file system s3://. Flink's image has it, but loads it only as a plugin.
 RUN find /opt/flink -name 'flink-s3-fs-presto-*.jar' -exec install -D -m 644 -t /opt/flink/plugins/s3 {} +
 USER 9999:9999

@@ -98,13 +98,14 @@ job:
     slots: 2
     # Extra TaskManagers, in addition to parallelism / slots. With a spare, a failover does not wait for a new pod.
     spares: 0
-    heapMiB: 640
+    # Two slots need this much for payloads of 25 MiB.
+    heapMiB: 1024
     # RocksDB's memory
     managedMiB: 512
     # A pod needs heapMiB + managedMiB + about 800 MiB.
     resources:
-      requests: {cpu: "1", memory: 2Gi}
-      limits: {memory: 2Gi}
+      requests: {cpu: "1", memory: 2400Mi}
+      limits: {memory: 2400Mi}
 
 worker:
   # A Secret with tokens and URLs. "${file:KEY}" in `settings` and `apis` refers to one of its keys.

@@ -8,7 +8,6 @@ import { currentPage, filters, link, navigate, parameter, parameters, query } fr
 
 const REFRESH_MS = 5_000;
 const MAX_PAYLOAD_CHARACTERS = 20_000;
-const MAX_STORED_BYTES = 1 << 20;
 const MAX_INDENT = 12;
 const HIDDEN_PAYLOAD =
   "The payload is hidden because it may contain personal data. To show it, set HOOKLINE_PEOPLE=visible, or sign on as a member of “signOn.peopleGroup”.";
@@ -192,11 +191,10 @@ async function payloadViews(org, event, showsPayloads) {
   const note = (...content) => element("p", {}, ...content);
   if (event.payload_expired) return note("The payload has expired: the retention deleted it.");
   if (event.erased) return note("An erasure has removed the payload.");
-  if (event.payload_size > MAX_STORED_BYTES) return note("A payload over 1 MiB is not stored.");
   if (!showsPayloads) return note(HIDDEN_PAYLOAD);
   if (event.reject_id) return note("Run ", code(`hookline rejects show ${event.reject_id}`), ".");
   const selection = { org, source: event.source, event: event.event_id };
-  const json = await getText("payload", selection).catch((error) => {
+  const json = await getText("payload", { ...selection, preview: true }).catch((error) => {
     if (!error.isPermanent) throw error;
   });
   if (!json) return note("The payload is not stored.");

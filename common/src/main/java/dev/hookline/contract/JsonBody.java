@@ -32,6 +32,15 @@ public final class JsonBody {
 
   private static final byte[] PAYLOAD = "payload=".getBytes(ISO_8859_1);
 
+  /** The limits that every accepted payload meets. */
+  public static final StreamReadConstraints LIMITS =
+      StreamReadConstraints.builder()
+          .maxNestingDepth(MAX_DEPTH)
+          .maxStringLength(Topics.MAX_RECORD_BYTES)
+          .maxNumberLength(MAX_NUMBER_LENGTH)
+          .maxNameLength(MAX_NAME_LENGTH)
+          .build();
+
   private static final JsonFactory FACTORY =
       new JsonFactoryBuilder()
           // RFC 8259 requires UTF-8. If UTF-16 were detected and accepted, the stored payload would
@@ -40,13 +49,7 @@ public final class JsonBody {
           // Interning is slow: reading two million different names takes 5 s with it, and 0.3 s
           // without.
           .disable(JsonFactory.Feature.INTERN_FIELD_NAMES)
-          .streamReadConstraints(
-              StreamReadConstraints.builder()
-                  .maxNestingDepth(MAX_DEPTH)
-                  .maxStringLength(Topics.MAX_BODY_BYTES)
-                  .maxNumberLength(MAX_NUMBER_LENGTH)
-                  .maxNameLength(MAX_NAME_LENGTH)
-                  .build())
+          .streamReadConstraints(LIMITS)
           .build();
 
   private JsonBody() {}

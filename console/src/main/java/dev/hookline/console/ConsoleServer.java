@@ -1,6 +1,5 @@
 package dev.hookline.console;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hookline.application.Application;
@@ -101,7 +100,7 @@ public final class ConsoleServer implements AutoCloseable {
         "/api/v1/*", request -> request.queryParamMap().forEach(ConsoleServer::requireOneValue));
     routes.get(
         "/api/payload",
-        request -> send(request, PipelineApi.payload(apiRequest(request)).getBytes(UTF_8)));
+        request -> asJson(request).result(PipelineApi.payload(apiRequest(request))));
     routes.exception(ParameterException.class, (e, request) -> sendError(request, 400, e));
     routes.exception(ClickHouseException.class, (e, request) -> sendError(request, 503, e));
     routes.exception(
@@ -161,7 +160,11 @@ public final class ConsoleServer implements AutoCloseable {
   }
 
   private static void send(Context request, byte[] json) {
-    request.header("Cache-Control", "no-store").contentType("application/json").result(json);
+    asJson(request).result(json);
+  }
+
+  private static Context asJson(Context request) {
+    return request.header("Cache-Control", "no-store").contentType("application/json");
   }
 
   private static void sendError(Context request, int status, Exception reason) {

@@ -18,6 +18,9 @@ import dev.hookline.panels.TableSummaryReader;
 import dev.hookline.panels.TimeRange;
 import io.javalin.http.ForbiddenResponse;
 import io.javalin.http.NotFoundResponse;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PushbackInputStream;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
@@ -31,6 +34,9 @@ import java.util.stream.Stream;
  * The console's built-in endpoints that query ClickHouse, for the Pipeline page and the event log.
  */
 public final class PipelineApi {
+  /** One more than the page shows, so that it can tell whether there is more. */
+  private static final int PREVIEW_CHARACTERS = 20_001;
+
   private static final int MAX_DELIVERIES = 20;
   private static final Map<String, Panel> PANELS =
       PanelParser.inDisplayOrder(PanelParser.pipelinePanels());
@@ -134,17 +140,25 @@ public final class PipelineApi {
         .latest(range, request.optional("source"), request.optional("type"), request.people());
   }
 
-  static String payload(ApiRequest request) {
+  /** Streams a payload, because it may be a tenth of the heap. */
+  static InputStream payload(ApiRequest request) throws IOException {
     if (request.people() == PeopleVisibility.HIDDEN) {
       throw new ForbiddenResponse(
           "Payloads are hidden. They need 'people: visible' in the console's settings,"
               + " or a user in its 'signOn.peopleGroup'.");
     }
-    return new EventLog(request.clickhouse(), request.required("org"))
-        .payload(request.required("source"), request.required("event"))
-        .orElseThrow(
-            () ->
-                new NotFoundResponse(
-                    "There is no such event, or its payload has expired, was erased or is over 1 MiB."));
+    int characters = request.optional("preview").isEmpty() ? Integer.MAX_VALUE : PREVIEW_CHARACTERS;
+    PushbackInputStream json =
+        new PushbackInputStream(
+            new EventLog(request.clickhouse(), request.required("org"))
+                .payload(request.required("source"), request.required("event"), characters));
+    int first = json.read();
+    if (first < 0) {
+      json.close();
+      throw new NotFoundResponse(
+          "There is no such event, or its payload has expired or was erased.");
+    }
+    json.unread(first);
+    return json;
   }
 }

@@ -77,6 +77,26 @@ class ConsoleServerIT {
   }
 
   @Test
+  void aLargePayloadIsSentWholeOrOnlyItsBeginning() throws IOException {
+    insert(
+        """
+          INSERT INTO normalized_events (org, source, event_id, payload)
+          SELECT 'large', 'github', 'e1', '["' || repeat(repeat('x', 1024), 24576) || '","end"]'
+          """);
+    start(Map.of("people", "visible"));
+    String path = PAYLOAD.replace("acme", "large");
+
+    String whole = get(path, LOCAL);
+
+    assertThat(whole.substring(0, 3)).isEqualTo("200");
+    assertThat(whole.length()).isGreaterThan(24 << 20);
+    assertThat(whole.substring(whole.length() - 30)).contains("end");
+    assertThat(get(path + "&preview=true", LOCAL).length()).isBetween(20_000, 30_000);
+    assertThat(get(path.replace("e1", "e2"), LOCAL)).startsWith("404");
+    database.run("DELETE FROM normalized_events WHERE org = 'large'");
+  }
+
+  @Test
   void otherOriginsAndOtherNamesAreForbiddenButALinkMayBeFollowed() throws IOException {
     start(Map.of());
     for (String path : List.of("/", "/app.js", EVENTS)) {
@@ -184,8 +204,7 @@ class ConsoleServerIT {
   void partsThatDoNotAnswerAreReportedAsDown() throws IOException {
     start(Map.of());
     assertThat(get("/metrics", LOCAL))
-        .contains(
-            "\"gateway\"} 0", "\"job\"} 0", "\"clickhouse\"} 1", "_rejected 1", "_too_large 0")
+        .contains("\"gateway\"} 0", "\"job\"} 0", "\"clickhouse\"} 1", "_rejected 1")
         .doesNotContain("lag");
   }
 

@@ -1,6 +1,7 @@
 package dev.hookline.importer;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.PayloadBlocks;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.provider.EventKey;
 import dev.hookline.reconciler.EventKeyMatcher;
@@ -58,12 +59,13 @@ final class KnownEvents {
         Sql.of(STORED_KEYS).bindAll(parameters),
         StoredKey.class,
         row -> known.addStored(row.key(), row.imported()));
-    clickHouse.forEach(
-        Sql.of(REPLAYABLE_REJECTS).bindAll(parameters),
-        Payload.class,
-        row ->
-            keys.of(row.eventType(), row.payload())
-                .forEach(key -> known.addStored(key.number(), false)));
+    PayloadBlocks.limit(clickHouse, Sql.of("rejected_events WHERE true"))
+        .forEach(
+            Sql.of(REPLAYABLE_REJECTS).bindAll(parameters),
+            Payload.class,
+            row ->
+                keys.of(row.eventType(), row.payload())
+                    .forEach(key -> known.addStored(key.number(), false)));
     return known;
   }
 

@@ -1,6 +1,7 @@
 package dev.hookline.audit;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.PayloadBlocks;
 import dev.hookline.clients.kafka.OffsetRanges;
 import dev.hookline.clients.kafka.OffsetRanges.Range;
 import dev.hookline.schema.objects.RowBinary;
@@ -72,7 +73,8 @@ final class StoredSlice {
     rows = new Row[size];
     rejects = new Reject[size];
     LongStream.Builder hashes = LongStream.builder();
-    clickHouse.binaryRows(slice.query(ROWS), in -> hashes.add(readRow(in).identity()));
+    PayloadBlocks.limit(clickHouse, slice.query("normalized_events WHERE ${in_range}"))
+        .binaryRows(slice.query(ROWS), in -> hashes.add(readRow(in).identity()));
     clickHouse.binaryRows(slice.query(REJECTS), this::readReject);
     identities = new MarkedHashes(hashes.build());
   }

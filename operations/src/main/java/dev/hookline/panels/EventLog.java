@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
+import java.io.InputStream;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -40,9 +41,11 @@ public final class EventLog {
   private static final int MAX_LATEST_EVENTS = 100;
   private static final String PAYLOAD =
       """
-      SELECT payload FROM normalized_events
-      PREWHERE org = {org:String} AND source = {source:String} AND event_id = {event:String}
-      ORDER BY version DESC LIMIT 1
+      SELECT leftUTF8(assumeNotNull(payload), {characters:Int32}) FROM (
+          SELECT payload FROM normalized_events
+          PREWHERE org = {org:String} AND source = {source:String} AND event_id = {event:String}
+          ORDER BY version DESC LIMIT 1)
+      WHERE payload IS NOT NULL
       """;
 
   // LIMIT BY does what FINAL would do, but only for the rows that the skip indexes find.
@@ -125,12 +128,12 @@ public final class EventLog {
   }
 
   /**
-   * Returns an event's JSON; empty if there is no such event or if its payload was too large to
-   * store, has expired or was erased.
+   * Streams an event's JSON, up to a number of characters. The caller closes the stream, which is
+   * empty if there is no such event or if it has no payload.
    */
-  public Optional<String> payload(String source, String eventId) {
+  public InputStream payload(String source, String eventId, int maxCharacters) {
     Sql query = Sql.of(PAYLOAD).bind("org", org).bind("source", source).bind("event", eventId);
-    return Optional.ofNullable(clickhouse.query(query).at("/data/0/payload").textValue());
+    return clickhouse.run(query.bind("characters", maxCharacters), "RawBLOB");
   }
 
   /**

@@ -193,7 +193,7 @@ public final class TableSummaryReader {
     return payloads == 0
         ? ""
         : Numbers.count(payloads, "payload")
-            + " could not be read (over 1 MiB, expired, erased, malformed, or with an array of over 10,000 elements). Such a row lacks values.";
+            + " could not be read (expired, erased, never stored, malformed, or with an array of over 10,000 elements). Such a row lacks values.";
   }
 
   private static String ago(ResultRow row) {

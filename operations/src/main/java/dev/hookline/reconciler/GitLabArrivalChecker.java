@@ -1,6 +1,7 @@
 package dev.hookline.reconciler;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.PayloadBlocks;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.provider.EventKey;
 import dev.hookline.provider.gitlab.GitLabProvider;
@@ -37,9 +38,9 @@ final class GitLabArrivalChecker {
       WHERE org = {org:String} AND source = 'gitlab' AND received_at >= {since:DateTime64(3, 'UTC')}
           AND id <> '' AND id IN {ids:Array(String)}""";
 
-  private static final String SIMILAR_PAYLOADS =
+  private static final String SIMILAR_EVENTS =
       """
-      SELECT payload, import_keys[1] AS first_key FROM normalized_events
+      normalized_events
       WHERE org = {org:String} AND source = 'gitlab' AND event_type = {type:String} AND repo_id = {project:UInt64}
           AND received_at BETWEEN {since:DateTime64(3, 'UTC')} AND {until:DateTime64(3, 'UTC')}""";
 
@@ -85,15 +86,19 @@ final class GitLabArrivalChecker {
                 ? !keys.isEmpty() && keys.get(0).number() == row.firstKey()
                 : delivery.matches(row.payload());
     AtomicBoolean found = new AtomicBoolean();
-    clickHouse.forEach(
-        Sql.of(SIMILAR_PAYLOADS)
+    Sql similar =
+        Sql.of(SIMILAR_EVENTS)
             .bind("org", org)
             .bind("type", delivery.eventType())
             .bind("project", delivery.projectId())
             .bind("since", delivery.deliveredAt().minus(TOLERANCE))
-            .bind("until", delivery.deliveredAt().plus(TOLERANCE)),
-        Stored.class,
-        row -> found.compareAndSet(false, isSameEvent.test(row)));
+            .bind("until", delivery.deliveredAt().plus(TOLERANCE));
+    PayloadBlocks.limit(clickHouse, similar)
+        .forEach(
+            Sql.of("SELECT payload, import_keys[1] AS first_key FROM ${similar}")
+                .with("similar", similar),
+            Stored.class,
+            row -> found.compareAndSet(false, isSameEvent.test(row)));
     return found.get();
   }
 

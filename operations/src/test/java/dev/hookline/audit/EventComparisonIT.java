@@ -145,6 +145,22 @@ class EventComparisonIT extends AuditedLog {
   }
 
   @Test
+  void aLargePayloadIsComparedUnlessAnEarlierReleaseDidNotStoreIt() throws Exception {
+    byte[] body = "x".repeat((1 << 20) + 1).getBytes(UTF_8);
+    append(List.of(kafkaRecord(0, "large", body)));
+    String insert =
+        "INSERT INTO normalized_events (org, source, event_id, kafka_offset, content_hash, payload) SELECT 'acme', 'github', 'large', %d, '%s', %s";
+    String start = "repeat(repeat('x', 1024), 1024)";
+    Map.of("NULL", 0L, start + " || 'x'", 0L, start + " || 'y'", 1L)
+        .forEach(
+            (payload, mismatches) -> {
+              run("TRUNCATE TABLE normalized_events");
+              run(insert.formatted(first, ContentHash.of(body), payload));
+              assertThat(compare().payloadMismatch()).as(payload).isEqualTo(mismatches);
+            });
+  }
+
+  @Test
   void aFormIsStoredAsItsJsonAndInvalidUtf8AsAReplacement() throws Exception {
     byte[] form = "payload=%7B%7D".getBytes(UTF_8);
     byte[] latin = {'{', '"', (byte) 0xE9, '"', ':', '1', '}'};
@@ -221,7 +237,8 @@ class EventComparisonIT extends AuditedLog {
   }
 
   private void append(List<ProducerRecord<byte[], byte[]>> records) throws Exception {
-    Map<String, Object> settings = Map.of("bootstrap.servers", STACK.kafka().bootstrapServers());
+    Map<String, Object> settings =
+        Map.of("bootstrap.servers", STACK.kafka().bootstrapServers(), "max.request.size", 2 << 20);
     try (var producer =
         new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer())) {
       for (var sent : records.stream().map(producer::send).toList()) {

@@ -228,9 +228,11 @@ class UserTablesIT {
   void missingValuesAreReportedUntilTheFileIsCorrectedOrTheRowsAreGone() throws IOException {
     shop.run("SYSTEM STOP MERGES typed_orders");
     shop.store("e3", "{\"cents\": 19.5}");
-    assertThat(poll("orders").missing()).isEqualTo(new MissingValues(List.of("cents"), false));
+    assertThat(poll("orders").missing())
+        .isEqualTo(new MissingValues(List.of("cents"), false, false));
     shop.store("e4", "");
-    assertThat(poll("orders").missing()).isEqualTo(new MissingValues(List.of("cents"), true));
+    assertThat(poll("orders").missing())
+        .isEqualTo(new MissingValues(List.of("cents"), true, false));
 
     shop.store("e4", "{}");
     shop.apply(OrdersTable.FILE.replace("Int64", "Float64"));

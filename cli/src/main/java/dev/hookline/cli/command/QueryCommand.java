@@ -8,6 +8,7 @@ import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.ClickHouseException;
+import dev.hookline.clients.clickhouse.PayloadBlocks;
 import dev.hookline.clients.clickhouse.Sql;
 import java.io.IOException;
 import java.io.InputStream;
@@ -74,11 +75,30 @@ public final class QueryCommand extends InstallationCommand {
   private InputStream run(String statement, Terminal terminal, Installation installation) {
     try (Progress progress = terminal.progress("querying")) {
       progress.accept("ClickHouse");
-      return (withPayloads ? limitedAuditor(installation) : installation.analyst())
+      return (withPayloads ? withSmallBlocks(limitedAuditor(installation)) : installation.analyst())
           .run(Sql.of(statement), format);
     } catch (ClickHouseException e) {
       throw e.isRejected() ? HooklineException.checkFailed(QueryHelp.explain(e, statement)) : e;
     }
+  }
+
+  /** Makes a query read few rows at a time if large payloads are stored. */
+  private static ClickHouseClient withSmallBlocks(ClickHouseClient auditor) {
+    int rows;
+    try {
+      rows =
+          Math.min(
+              PayloadBlocks.rowsPerBlock(auditor, Sql.of("normalized_events WHERE true")),
+              PayloadBlocks.rowsPerBlock(auditor, Sql.of("rejected_events WHERE true")));
+    } catch (ClickHouseException e) {
+      // The query may be meant to examine a missing or damaged table.
+      return auditor;
+    }
+    return rows == PayloadBlocks.MAX_ROWS
+        ? auditor
+        : auditor
+            .plusSetting("max_block_size", Integer.toString(rows))
+            .plusSetting("max_threads", "2");
   }
 
   /**

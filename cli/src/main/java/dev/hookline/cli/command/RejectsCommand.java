@@ -86,7 +86,7 @@ public final class RejectsCommand extends ContextCommand {
         body.orElse(
             reject.payloadExpired()
                 ? "no body: the worker's payloadRetention has deleted it"
-                : "no body: it was erased, or it is over 1 MiB and Kafka does not have it");
+                : "no body: it was erased, or neither ClickHouse nor Kafka has it");
     if (!options.json) {
       terminal.print("");
       text.substring(0, Math.min(text.length(), MAX_BODY_CHARACTERS))

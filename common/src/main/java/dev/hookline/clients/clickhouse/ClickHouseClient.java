@@ -3,8 +3,10 @@ package dev.hookline.clients.clickhouse;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.apache.hc.core5.http.ContentType.DEFAULT_BINARY;
 
+import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -51,7 +53,13 @@ public final class ClickHouseClient {
   /** Added to the socket timeout, so that the server can report its own timeout first. */
   private static final Duration NETWORK_MARGIN = Duration.ofSeconds(2);
 
-  private static final ObjectMapper JSON = new ObjectMapper();
+  /** Allows a string of any length, because a payload may exceed Jackson's default limit. */
+  private static final ObjectMapper JSON =
+      new ObjectMapper(
+          JsonFactory.builder()
+              .streamReadConstraints(
+                  StreamReadConstraints.builder().maxStringLength(Integer.MAX_VALUE).build())
+              .build());
 
   private final URI url;
   private final String user;
@@ -124,6 +132,13 @@ public final class ClickHouseClient {
     all.keySet().retainAll(List.of("log_comment"));
     all.putAll(settings);
     return new ClickHouseClient(url, user, password, database, timeout, all, hasServerTimeout);
+  }
+
+  /** Returns a copy of this client that also sends this query setting with every statement. */
+  public ClickHouseClient plusSetting(String name, String value) {
+    Map<String, String> all = new HashMap<>(commonSettings);
+    all.put(name, value);
+    return withSettings(all);
   }
 
   public URI url() {

@@ -1,14 +1,21 @@
 package dev.hookline.maintenance.erasure;
 
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
+import dev.hookline.contract.JsonBody;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -16,19 +23,19 @@ import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Applies a function to a value, or to each of its strings if the value is JSON. */
+/**
+ * Applies a function to a value, or to each of its strings if the value is JSON. It streams the
+ * JSON, because the tree of a large payload can need fifty times the payload's size.
+ */
 final class JsonStrings {
 
-  /**
-   * A strict parser that rejects any document whose tree would lose content, such as duplicate
-   * keys. Such a document is treated as plain text.
-   */
   private static final ObjectMapper JSON =
-      JsonMapper.builder()
-          .enable(DeserializationFeature.FAIL_ON_READING_DUP_TREE_KEY)
+      JsonMapper.builder(
+              JsonFactory.builder()
+                  .streamReadConstraints(JsonBody.LIMITS)
+                  .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
+                  .build())
           .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-          .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
-          .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
           .build();
 
   /**
@@ -36,6 +43,7 @@ final class JsonStrings {
    */
   private static final Set<String> USER_FIELDS = Set.of("assignee", "reporter");
 
+  private static final Set<String> KIND_FIELDS = Set.of("type", "field", "fieldId");
   private static final Set<String> CHANGED_VALUES = Set.of("from", "fromString", "to", "toString");
 
   /**
@@ -46,6 +54,15 @@ final class JsonStrings {
   private final Replacer replacer;
   private final boolean withNumbers;
   private final List<String> path = new ArrayList<>();
+
+  /**
+   * Which objects are organisations, and which are changes of a user, in the order of their start.
+   */
+  private final BitSet organisations = new BitSet();
+
+  private final BitSet changesOfUser = new BitSet();
+  private int objects;
+  private boolean isChanged;
 
   private JsonStrings(Replacer replacer, boolean withNumbers) {
     this.withNumbers = withNumbers;
@@ -66,12 +83,10 @@ final class JsonStrings {
    */
   static String replace(
       String value, Supplier<FieldRole> role, Replacer replacer, boolean withNumbers) {
-    JsonNode document = parse(value);
-    if (!document.isContainerNode()) {
-      return replacer.apply(value, role);
-    }
-    JsonNode replaced = new JsonStrings(replacer, withNumbers).replaceIn(document, null);
-    return replaced.equals(document) ? value : replaced.toString();
+    JsonStrings strings = new JsonStrings(replacer, withNumbers);
+    return DecodedText.looksLikeJson(value) && strings.classifyObjects(value)
+        ? strings.replaceIn(value)
+        : replacer.apply(value, role);
   }
 
   /** Parses a JSON object or array. Returns a missing node for any other text. */
@@ -87,21 +102,92 @@ final class JsonStrings {
    * Returns whether a JSON object describes a GitHub organisation, whose login is not a person's.
    */
   static boolean isOrganisation(String key, JsonNode object) {
-    return key.equals("organization") || object.path("type").asText().equals("Organization");
+    return isOrganisation(key, object.path("type").asText());
   }
 
-  /** Replaces the strings of a node. Without a {@code knownRole}, their path decides their role. */
-  private JsonNode replaceIn(JsonNode node, @Nullable FieldRole knownRole) {
-    if (node.isTextual() || (withNumbers && node.isNumber())) {
+  private static boolean isOrganisation(String key, String type) {
+    return key.equals("organization") || type.equals("Organization");
+  }
+
+  /**
+   * Notes what kind each object is, because the field that tells may come last. Returns false if
+   * the text is not one JSON object or array.
+   */
+  private boolean classifyObjects(String json) {
+    try (JsonParser in = JSON.createParser(json)) {
+      if (!in.nextToken().isStructStart()) {
+        return false;
+      }
+      classify(in, "");
+      return in.nextToken() == null;
+    } catch (IOException | NumberFormatException e) {
+      return false;
+    }
+  }
+
+  private void classify(JsonParser in, String key) throws IOException {
+    if (in.hasToken(JsonToken.START_ARRAY)) {
+      while (in.nextToken() != JsonToken.END_ARRAY) {
+        classify(in, key);
+      }
+    } else if (in.hasToken(JsonToken.START_OBJECT)) {
+      int object = objects++;
+      Map<String, String> kind = new HashMap<>();
+      for (String name = in.nextFieldName(); name != null; name = in.nextFieldName()) {
+        if (in.nextToken() == JsonToken.VALUE_STRING && KIND_FIELDS.contains(name)) {
+          kind.put(name, in.getText());
+        }
+        classify(in, name);
+      }
+      organisations.set(object, isOrganisation(key, kind.getOrDefault("type", "")));
+      changesOfUser.set(
+          object,
+          USER_FIELDS.contains(kind.getOrDefault("fieldId", kind.getOrDefault("field", ""))));
+    } else if (in.hasToken(JsonToken.VALUE_NUMBER_FLOAT)) {
+      in.getDecimalValue(); // fails if the exponent is out of range
+    }
+  }
+
+  private String replaceIn(String json) {
+    objects = 0;
+    StringWriter replaced = new StringWriter(json.length());
+    try (JsonParser in = JSON.createParser(json);
+        JsonGenerator out = JSON.createGenerator(replaced)) {
+      in.nextToken();
+      replaceValue(in, out, null);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return isChanged ? replaced.toString() : json;
+  }
+
+  /** Copies a value. Without a {@code knownRole}, the path of a string decides its role. */
+  private void replaceValue(JsonParser in, JsonGenerator out, @Nullable FieldRole knownRole)
+      throws IOException {
+    JsonToken token = in.currentToken();
+    if (token == JsonToken.START_OBJECT) {
+      replaceProperties(in, out);
+    } else if (token == JsonToken.START_ARRAY) {
+      out.writeStartArray();
+      while (in.nextToken() != JsonToken.END_ARRAY) {
+        replaceValue(in, out, knownRole);
+      }
+      out.writeEndArray();
+    } else if (token == JsonToken.VALUE_STRING || (withNumbers && token.isNumeric())) {
+      String text =
+          token == JsonToken.VALUE_NUMBER_FLOAT ? in.getDecimalValue().toString() : in.getText();
       Supplier<FieldRole> role = () -> knownRole != null ? knownRole : FieldRole.ofJsonValue(path);
       // A string can hold JSON itself, such as the payload of a deployment.
-      String replaced = replace(node.asText(), role, replacer, withNumbers);
-      return replaced.equals(node.asText()) ? node : TextNode.valueOf(replaced);
-    } else if (node.isArray()) {
-      return JSON.createArrayNode()
-          .addAll(node.valueStream().map(element -> replaceIn(element, knownRole)).toList());
+      String replaced = replace(text, role, replacer, withNumbers);
+      if (replaced.equals(text)) {
+        out.copyCurrentEventExact(in);
+      } else {
+        isChanged = true;
+        out.writeString(replaced);
+      }
+    } else {
+      out.copyCurrentEventExact(in);
     }
-    return node.isObject() ? replaceProperties(node) : node;
   }
 
   /**
@@ -114,22 +200,23 @@ final class JsonStrings {
     return isData && role == FieldRole.RESERVED ? FieldRole.TEXT : role;
   }
 
-  private JsonNode replaceProperties(JsonNode object) {
-    boolean isOrganisation =
-        isOrganisation(path.isEmpty() ? "" : path.get(path.size() - 1), object);
-    boolean isChangeOfUser =
-        USER_FIELDS.contains(object.path("fieldId").asText(object.path("field").asText()));
-    ObjectNode replaced = JSON.createObjectNode();
-    for (Map.Entry<String, JsonNode> property : object.properties()) {
-      String key = replacer.apply(property.getKey(), () -> roleOfKey(property.getKey()));
-      path.add(property.getKey());
-      FieldRole role = isOrganisation ? FieldRole.RESERVED : null;
-      if (isChangeOfUser && CHANGED_VALUES.contains(property.getKey())) {
+  private void replaceProperties(JsonParser in, JsonGenerator out) throws IOException {
+    int object = objects++;
+    out.writeStartObject();
+    while (in.nextToken() != JsonToken.END_OBJECT) {
+      String key = in.currentName();
+      String replaced = replacer.apply(key, () -> roleOfKey(key));
+      isChanged |= !replaced.equals(key);
+      out.writeFieldName(replaced);
+      FieldRole role = organisations.get(object) ? FieldRole.RESERVED : null;
+      if (changesOfUser.get(object) && CHANGED_VALUES.contains(key)) {
         role = FieldRole.PERSON;
       }
-      replaced.set(key, replaceIn(property.getValue(), role));
+      path.add(key);
+      in.nextToken();
+      replaceValue(in, out, role);
       path.remove(path.size() - 1);
     }
-    return replaced;
+    out.writeEndObject();
   }
 }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.PayloadBlocks;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.maintenance.table.MergeTreeTable.Column;
 import dev.hookline.schema.objects.RowBinary;
@@ -29,7 +30,7 @@ final class PartitionSweep {
    * as an extra row, which limits a page to about 200 MB.
    */
   private static final String ROWS_WITH_PAYLOADS =
-      "count() + intDiv(sum(if(payload.null, 0, least(payload_size, 1048576))), 10000)";
+      "count() + intDiv(sum(if(payload.null, 0, payload_size)), 10000)";
 
   private static final int MAX_ROUNDS = 5;
 
@@ -46,6 +47,7 @@ final class PartitionSweep {
   private final List<Column> columns;
   private final List<FieldRole> roles;
   private final boolean bySpelling;
+  private final int blockRows;
 
   /**
    * Creates a sweep. If {@code bySpelling} is set, "Ann" and "ann" get different placeholders, as
@@ -53,6 +55,11 @@ final class PartitionSweep {
    */
   PartitionSweep(ClickHouseClient writer, Scrubber scrubber, SweptRows rows, boolean bySpelling) {
     this.bySpelling = bySpelling;
+    this.blockRows =
+        rows.table().hasPayloads()
+            ? PayloadBlocks.rowsPerBlock(
+                writer, rows.bind(rows.table().quoted() + " WHERE " + rows.condition()))
+            : PayloadBlocks.MAX_ROWS;
     this.writer = writer;
     this.scrubber = scrubber;
     this.rows = rows;
@@ -115,8 +122,8 @@ final class PartitionSweep {
 
   private Sql select(String expressions, Page page) {
     return Sql.of(
-            "SELECT %s FROM %s WHERE ${page} SETTINGS max_block_size = 1024, max_threads = 2"
-                .formatted(expressions, rows.table().quoted()))
+            "SELECT %s FROM %s WHERE ${page} SETTINGS max_block_size = %d, max_threads = 2"
+                .formatted(expressions, rows.table().quoted(), blockRows))
         .with("page", condition(page));
   }
 
@@ -151,7 +158,11 @@ final class PartitionSweep {
       }
       List<Page> dirtyPages = new ArrayList<>();
       PartitionMutation replacements =
-          new PartitionMutation(writer, rows, beforeChange, beforeRemoval);
+          new PartitionMutation(
+              writer.plusSetting("max_block_size", Integer.toString(blockRows)),
+              rows,
+              beforeChange,
+              beforeRemoval);
       ValueVisitor collector =
           (column, stored, scrubbed, isChanged) -> {
             if (isChanged) {
@@ -177,8 +188,6 @@ final class PartitionSweep {
     if (!rows.hasBlockNumbers()) {
       return List.of(new Page(0, Long.MAX_VALUE));
     }
-    boolean hasPayloads =
-        columns.stream().anyMatch(rows::isPayload) && rows.table().hasColumn("payload_size");
     String sql =
         """
         SELECT min(block) AS first_block, max(block) AS last_block FROM (
@@ -186,7 +195,7 @@ final class PartitionSweep {
             FROM (SELECT _block_number AS block, %s AS n FROM %s WHERE %s GROUP BY block))
         GROUP BY intDiv(total - 1, {page_rows:UInt32}) ORDER BY first_block"""
             .formatted(
-                hasPayloads ? ROWS_WITH_PAYLOADS : "count()",
+                rows.table().hasPayloads() ? ROWS_WITH_PAYLOADS : "count()",
                 rows.table().quoted(),
                 rows.condition());
     return writer.list(rows.bind(sql).bind("page_rows", MAX_PAGE_ROWS), Page.class);

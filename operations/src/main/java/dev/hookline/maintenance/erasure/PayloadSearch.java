@@ -2,6 +2,7 @@ package dev.hookline.maintenance.erasure;
 
 import dev.hookline.clients.changes.FeedPosition;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.PayloadBlocks;
 import dev.hookline.clients.clickhouse.Sql;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +23,7 @@ final class PayloadSearch {
       SELECT payload FROM normalized_events
       WHERE _partition_id = {partition:String} AND payload IS NOT NULL
           AND ({read_all:Bool} OR multiSearchAnyCaseInsensitive(ifNull(payload, ''), (SELECT strings FROM private)))
-      SETTINGS max_block_size = 1024, max_threads = 2""";
+      SETTINGS max_threads = 2""";
 
   private final ClickHouseClient clickHouse;
   private final Consumer<String> progress;
@@ -40,11 +41,15 @@ final class PayloadSearch {
     needles.addAll(List.of("İ", "\\u0130", "\\u002b"));
     for (String month : FeedPosition.read(clickHouse).eventPartitions()) {
       progress.accept("reading the payloads of " + month);
-      clickHouse.forEachWithPrivate(
-          Sql.of(PAYLOADS).bind("partition", month).bind("read_all", readAll),
-          needles,
-          String.class,
-          reader);
+      Sql rows =
+          Sql.of("normalized_events WHERE _partition_id = {partition:String}")
+              .bind("partition", month);
+      PayloadBlocks.limit(clickHouse, rows)
+          .forEachWithPrivate(
+              Sql.of(PAYLOADS).bind("partition", month).bind("read_all", readAll),
+              needles,
+              String.class,
+              reader);
     }
   }
 }

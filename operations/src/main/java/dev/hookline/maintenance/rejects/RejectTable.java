@@ -165,7 +165,7 @@ public final class RejectTable {
     }
   }
 
-  /** Returns the stored payload; empty if there is none, as for a body over 1 MiB. */
+  /** Returns the stored payload; empty if there is none. */
   Optional<String> payload(RejectRow reject) {
 
     Sql sql =

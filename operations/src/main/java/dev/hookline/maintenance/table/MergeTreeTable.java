@@ -82,6 +82,16 @@ public record MergeTreeTable(
     return columns.stream().anyMatch(column -> column.name().equals(columnName));
   }
 
+  /** Returns whether this is a table of events or rejects, whose rows can be large. */
+  public boolean hasPayloads() {
+    return hasColumn("payload_expired")
+        && hasColumn("payload_size")
+        && columns().stream()
+            .anyMatch(
+                column ->
+                    column.name().equals("payload") && column.type().equals("Nullable(String)"));
+  }
+
   public boolean isReplicated() {
     return engine.startsWith("Replicated");
   }

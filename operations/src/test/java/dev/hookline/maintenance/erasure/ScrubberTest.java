@@ -163,6 +163,20 @@ class ScrubberTest {
     assertThat(scrubber.scrub(scrubbed, role)).as("a second time").isEqualTo(scrubbed);
   }
 
+  @Test
+  void theFieldOfALoginCountsInALargePayloadToo() {
+    for (String data :
+        List.of("\"" + "x".repeat(21_000_000) + "\"", "[" + "{},".repeat(8_000_000) + "{}]")) {
+      String payload = "{\"data\":" + data + ",\"user\":{\"login\":\"main\"},\"ref\":\"main\"}";
+
+      String scrubbed = scrubber.scrub(payload, FieldRole.TEXT);
+
+      assertThat(scrubbed.substring(data.length()))
+          .doesNotContain("login\":\"main")
+          .endsWith("\"ref\":\"main\"}");
+    }
+  }
+
   private static String withoutFormatting(String text) {
     JsonNode json = JsonStrings.parse(text);
     return json.isMissingNode() ? text : json.toString();

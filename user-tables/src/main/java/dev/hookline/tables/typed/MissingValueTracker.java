@@ -19,6 +19,19 @@ final class MissingValueTracker {
       FROM ${rows} AND ${is_marked} AND ${types}
       SETTINGS do_not_merge_across_partitions_select_final = 1, max_threads = 1""";
 
+  /**
+   * Finds a row that was made from a payload that could not be read, or that has no payload because
+   * a release before 0.8.0 stored none over 1 MiB. The retention also marks the latter as expired.
+   */
+  private static final String LOST_VALUES =
+      """
+      SELECT toBool(count()) FROM ${rows} AND NOT readable AND ${types}
+          AND (bitShiftRight(version, 64) > 0 OR (${row_key}) IN (
+              SELECT ${event_key} FROM normalized_events
+              WHERE ${sources} AND payload_size > 1048576 AND NOT erased AND (NOT payload_expired
+                  OR received_at < (SELECT min(applied_at) FROM schema_migrations WHERE name = 'large_payloads'))))
+      SETTINGS do_not_merge_across_partitions_select_final = 1, max_threads = 1""";
+
   private static final String IS_MARKED = "(ifNull(unfit, '') != '' OR NOT readable)";
 
   /** Only FINAL leaves out replaced rows. It is costly, so it skips the months without a mark. */
@@ -59,7 +72,8 @@ final class MissingValueTracker {
   private boolean lackOtherValues(Sql newRows) {
     MissingValues found = read(Sql.of("${table} WHERE (${new_rows})").with("new_rows", newRows));
     return !known.unfitColumns().containsAll(found.unfitColumns())
-        || (found.hasUnreadablePayloads() && !known.hasUnreadablePayloads());
+        || (found.hasUnreadablePayloads() && !known.hasUnreadablePayloads())
+        || (found.hasLostValues() && !known.hasLostValues());
   }
 
   private MissingValues read(Sql rows) {
@@ -76,6 +90,20 @@ final class MissingValueTracker {
             .filter(column -> marks.unfitNames().contains(column.storedName()))
             .map(TypedColumn::name)
             .toList(),
-        marks.hasUnreadable());
+        marks.hasUnreadable(),
+        marks.hasUnreadable() && hasLostValues(rows));
+  }
+
+  private boolean hasLostValues(Sql rows) {
+    return client.one(
+        Sql.of(LOST_VALUES)
+            .with("rows", rows)
+            .with("is_marked", IS_MARKED)
+            .with("table", table.storedName())
+            .with("types", table.typeCondition())
+            .with("sources", table.sourceCondition())
+            .with("row_key", table.rowKey())
+            .with("event_key", table.eventKey()),
+        Boolean.class);
   }
 }

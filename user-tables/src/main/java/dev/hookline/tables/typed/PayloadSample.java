@@ -1,10 +1,12 @@
 package dev.hookline.tables.typed;
 
+import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.contract.JsonBody;
 import dev.hookline.provider.json.PayloadPath;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -16,19 +18,22 @@ import java.util.stream.Stream;
 /** The fields of a source's latest payloads. It keeps no value. */
 final class PayloadSample {
 
-  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final ObjectMapper JSON =
+      new ObjectMapper(JsonFactory.builder().streamReadConstraints(JsonBody.LIMITS).build());
   private static final int MAX_FIELDS = 10_000;
   private static final int MAX_DEPTH = 8;
 
-  /** The subquery sorts no payloads. */
+  /** Takes the smallest of the latest payloads, up to 64 MiB. The subquery sorts no payloads. */
   private static final String LATEST =
       """
       SELECT event_id, event_type, toValidUTF8(ifNull(payload, '')) AS json FROM normalized_events
       PREWHERE (org, source, event_type, payload_time, event_id) IN (
-          SELECT org, source, event_type, payload_time, event_id FROM normalized_events
-          WHERE ${in_scope} AND NOT payload.null
-          ORDER BY received_at DESC LIMIT 1000)
-      LIMIT 1000 SETTINGS max_threads = 1, max_block_size = 64""";
+          SELECT org, source, event_type, payload_time, event_id FROM (
+              SELECT org, source, event_type, payload_time, event_id, payload_size FROM normalized_events
+              WHERE ${in_scope} AND NOT payload.null
+              ORDER BY received_at DESC LIMIT 1000)
+          QUALIFY sum(payload_size) OVER (ORDER BY payload_size ROWS UNBOUNDED PRECEDING) <= 67108864)
+      LIMIT 1000 SETTINGS max_threads = 1, max_block_size = 16""";
 
   private record Event(String eventId, String eventType, String json) {}
 

@@ -11,7 +11,10 @@ import org.jspecify.annotations.Nullable;
 /** A TaskManager whose resource id stays the same across restarts. */
 final class TaskManager extends ProcessService {
   /** The task heap in MiB. The JVM gets another 64 MiB for Flink's framework heap. */
-  static final int TASK_HEAP_MIB = 256;
+  static final int TASK_HEAP_MIB = 960;
+
+  /** The heap grows beyond this size only for large payloads, of which a slot holds many copies. */
+  private static final int INITIAL_HEAP_MIB = 320;
 
   private static final int HEAP_MIB = TASK_HEAP_MIB + 64;
 
@@ -51,7 +54,7 @@ final class TaskManager extends ProcessService {
     return files.startTaskManager(
         name(),
         List.of(
-            "-Xms" + HEAP_MIB + "m",
+            "-Xms" + INITIAL_HEAP_MIB + "m",
             "-Xmx" + HEAP_MIB + "m",
             "-XX:MaxDirectMemorySize=160m", // framework 64, task 64, network 32
             "-XX:MaxMetaspaceSize=128m",

@@ -2,12 +2,14 @@ package dev.hookline.standalone.system;
 
 import static dev.hookline.standalone.system.RunningStack.TIMEOUT;
 import static dev.hookline.standalone.system.RunningStack.await;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.hookline.cli.CommandRun;
 import dev.hookline.clients.Sleeper;
 import dev.hookline.config.Secret;
+import dev.hookline.contract.Topics;
 import dev.hookline.reconciler.GatewaySender;
 import dev.hookline.reconciler.fake.FakeApiServer;
 import dev.hookline.schema.EventLoader;
@@ -27,8 +29,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -322,6 +326,30 @@ class LocalStackIT {
   }
 
   /** Returns the webhooks of new issues in a new repository. */
+  @Test
+  @Order(4)
+  void theLargestPayloadsReachTheCurrentStateAndPassTheAudit() throws IOException {
+    Files.writeString(
+        Files.createDirectories(DIRECTORY.resolve(".hookline/conf/tables")).resolve("large.yaml"),
+        "{source: github, types: [large], key: [item], columns: {item: {path: item, type: UInt64}, amount: {path: amount, type: Int64}}}");
+    stack.succeed("migrate");
+    long taskManager = stack.process("flink-tm-1").pid();
+    byte[] noise = new byte[Topics.MAX_BODY_BYTES / 4 * 3 - 100];
+    new Random(1).nextBytes(noise);
+    String text = Base64.getEncoder().encodeToString(noise);
+
+    for (int amount = 1; amount <= 3; amount++) {
+      String body = "{\"text\":\"" + text + "\",\"item\":1,\"amount\":" + amount + "}";
+      stack.deliver(
+          new Webhook("github", "large", "large-" + amount, Instant.now(), body.getBytes(UTF_8)));
+    }
+
+    stack.awaitRows("SELECT count(), sum(amount) FROM hookline_own.large", "3\t6");
+    stack.awaitRows("SELECT amount FROM hookline_own.large_current", "3");
+    stack.audit();
+    assertThat(stack.process("flink-tm-1").pid()).isEqualTo(taskManager);
+  }
+
   private static List<Webhook> issues(long id, String repository, int count) {
     List<Webhook> webhooks = new ArrayList<>();
     SimulatedOrganisation acme = new SimulatedOrganisation("acme", id, webhooks::add);
