@@ -12,23 +12,26 @@ import java.util.stream.Stream;
 
 /** The SQL that orders the rows of one object, by the rules in docs/read/typed-tables.md. */
 final class RowRank {
+  private static final String ROWS =
+      """
+      SELECT *, ${outlives_deletions} AS _is_alive, ${deletes} OR NOT _is_alive AS _clears,
+          ${time} * 2 + _clears AS _time, ${order}
+      FROM (SELECT * FROM ${table} FINAL ${selection} AND ${types} AND ${has_key}) AS _rows ${deletions}""";
+
   /**
    * The parts of the rank that every table has are packed into one number, which merges compare
    * faster.
    */
-  private static final String RANKED_ROWS =
-      """
-      SELECT *, ${outlives_deletions} AS _is_alive, ${deletes} OR NOT _is_alive AS _clears,
-          ${time} * 2 + _clears AS _time,
-          bitShiftLeft(toUInt128(${time_and_type}), 60)
-              + toUInt64(toUnixTimestamp64Milli(received_at)) * 65536 + batch_position AS _order
-      FROM (SELECT * FROM ${table} FINAL ${selection} AND ${types} AND ${has_key}) AS _rows ${deletions}""";
+  private static final String ORDER = "bitShiftLeft(toUInt128(%s), 60) + ${receipt} AS _order";
+
+  private static final String RECEIPT =
+      "(toUInt64(toUnixTimestamp64Milli(received_at)) * 65536 + batch_position)";
 
   private static final String TIME_FIRST = "_time * 65536 + ${type_position}";
 
   /** The times of two actions may come from different fields, so they cannot order one version. */
   private static final String ACTION_FIRST =
-      "if(isNull(%s), " + TIME_FIRST + ", bitShiftLeft(toUInt64(${type_position}), 46) + _time)";
+      "if(isNull(%s), %s, bitShiftLeft(toUInt64(${type_position}), 46) + _time)";
 
   /**
    * A deleting event often has only the id. Without a version it cannot be ranked among the other
@@ -41,6 +44,26 @@ final class RowRank {
           SELECT ${key}, max(${deletion_time}) AS _deleted_at FROM ${table} FINAL
           WHERE ${deletes_without_version} AND ${objects} GROUP BY ALL) AS _deletions USING (${key})""";
 
+  /**
+   * A deletion that a restore has undone is left out. That lowers the highest rank of its object,
+   * so the ranks start with the number of such events, which can only grow.
+   */
+  private static final String DELETIONS_AND_RESTORES =
+      """
+      LEFT JOIN (
+          SELECT ${key}, _restore_receipt, _restore_time, count() AS _epoch,
+              maxIf(${deletion_time}, ${deletes} AND NOT ${is_undone}) AS _deleted_at
+          FROM (
+              SELECT *, maxIf(${receipt}, ${restores}) OVER (PARTITION BY ${key}) AS _restore_receipt,
+                  maxIf(${time_and_receipt}, ${restores}) OVER (PARTITION BY ${key}) AS _restore_time
+              FROM ${table} FINAL WHERE ${starts_epoch} AND ${objects})
+          GROUP BY ALL) AS _deletions USING (${key})
+      WHERE NOT (${deletes} AND ${is_undone})""";
+
+  /** A deletion without a time of its own can be compared with a restore only by their receipt. */
+  private static final String IS_UNDONE =
+      "if(${has_own_time}, ${time_and_receipt} < _restore_time, ${receipt} < _restore_receipt)";
+
   /** A strict bound must be a DateTime64: see docs/read/views.md#filters-on-a-time. */
   private static final String IN_CHUNK =
       """
@@ -49,15 +72,34 @@ final class RowRank {
 
   private static final String OBJECTS_OF = "(${key}) IN (SELECT ${key} FROM ${table} WHERE %s)";
 
-  /** Such a deletion changes the ranks of all rows of its object, so they are all added again. */
+  /** A restore or such a deletion changes the ranks of all rows of its object. */
   private static final String ROWS_OF_DELETED =
       " UNION ALL SELECT ${row_key} FROM ${table} WHERE "
-          + OBJECTS_OF.formatted("${in_chunk} AND ${new_rows} AND ${deletes_without_version}");
+          + OBJECTS_OF.formatted("${in_chunk} AND ${new_rows} AND ${starts_epoch}");
+
+  /** With previous values, a row's rank depends on all rows of its object that have its time. */
+  private static final String SAME_TIME =
+      "(${key}, event_time) IN (SELECT ${key}, event_time FROM ${table} WHERE %s)";
+
+  private static final String SAME_RECEIPT =
+      "received_at IN (SELECT received_at FROM ${table} WHERE %s)";
+
+  /** The first condition is there only because it can use the primary key. */
+  private static final String ROWS_OF_TIES =
+      " UNION ALL SELECT ${row_key} FROM ${table} WHERE (org, payload_time) IN (SELECT org, payload_time FROM ${table} WHERE %1$s) AND "
+          + SAME_TIME.formatted("%1$s")
+          + " AND ${objects}";
 
   private final String database;
   private final TypedTable table;
   private final Optional<TypedColumn> version;
   private final boolean hasDeletionsWithoutVersion;
+  private final boolean hasRestores;
+
+  /** Whether some rows change the ranks of all rows of their object. */
+  private final boolean hasEpochs;
+
+  private final boolean hasPreviousValues;
   private final boolean isActionFirst;
 
   RowRank(String database, TypedTable table) {
@@ -68,6 +110,9 @@ final class RowRank {
             .filter(name -> !name.isEmpty())
             .map(table::shownColumn);
     this.hasDeletionsWithoutVersion = version.isPresent() && !table.state().deletedBy().isEmpty();
+    this.hasRestores = !table.state().restoredBy().isEmpty();
+    this.hasEpochs = hasDeletionsWithoutVersion || hasRestores;
+    this.hasPreviousValues = table.previousValues().isPresent();
     this.isActionFirst = version.isPresent() && table.byAction();
   }
 
@@ -93,14 +138,14 @@ final class RowRank {
   }
 
   /**
-   * Returns the rank as one number: 46 bits for deletions without a version, 67 for the version,
-   * 122 for {@code _order}, and 21 for the id. An id is too long for that, so the rows that tie are
-   * numbered instead. The highest id thus gets the number of these rows, which can only grow.
+   * Returns the rank as one number: 46 bits for the epoch, 67 for the version, 122 for {@code
+   * _order}, and 21 for the id. An id is too long for that, so the rows that tie are numbered
+   * instead. The highest id thus gets the number of these rows, which can only grow.
    */
   String number() {
     List<String> parts = versionParts();
     StringJoiner number = new StringJoiner(" + ");
-    if (hasDeletionsWithoutVersion) {
+    if (hasEpochs) {
       number.add("bitShiftLeft(toUInt256(%s), 210)".formatted(parts.remove(0)));
     }
     version.ifPresent(
@@ -138,8 +183,8 @@ final class RowRank {
 
   private List<String> versionParts() {
     List<String> parts = new ArrayList<>();
-    if (hasDeletionsWithoutVersion) {
-      parts.add("_deleted_at * 2 + _is_alive");
+    if (hasEpochs) {
+      parts.add((hasRestores ? "_epoch" : "_deleted_at") + " * 2 + _is_alive");
     }
     version.ifPresent(
         column -> {
@@ -159,8 +204,7 @@ final class RowRank {
    */
   Sql rowsToAdd(Sql newRows) {
     String keys =
-        "SELECT ${row_key} FROM ${table} WHERE ${may_tie}"
-            + (hasDeletionsWithoutVersion ? ROWS_OF_DELETED : "");
+        "SELECT ${row_key} FROM ${table} WHERE ${may_tie}" + (hasEpochs ? ROWS_OF_DELETED : "");
     return ranked(
             "PREWHERE (${row_key}) IN (" + keys + ") WHERE true",
             OBJECTS_OF.formatted("${may_tie}"))
@@ -178,20 +222,21 @@ final class RowRank {
   }
 
   /**
-   * Returns the ranked rows whose row keys a query lists, and all rows of the objects that one of
-   * them deletes without a version.
+   * Returns the ranked rows whose row keys a query lists, the rows that tie with them, and all rows
+   * of the objects that one of them restores or deletes without a version.
    *
-   * @param deletions a condition for the deletions without a version that count
+   * @param others a condition for the other rows that count for their ranks
    */
-  Sql rowsWithKey(String rowKeys, String deletions) {
+  Sql rowsWithKey(String rowKeys, String others) {
+    String isListed = "(${row_key}) IN (" + rowKeys + ")";
     String ofDeleted =
         " UNION ALL SELECT ${row_key} FROM ${table} WHERE "
-            + OBJECTS_OF.formatted(
-                "(${row_key}) IN (" + rowKeys + ") AND ${deletes_without_version}");
+            + OBJECTS_OF.formatted(isListed + " AND ${starts_epoch}");
+    String ofTies = hasPreviousValues ? ROWS_OF_TIES.formatted(isListed) : "";
     return ranked(
         "PREWHERE (${row_key}) IN (%s) WHERE true"
-            .formatted(rowKeys + (hasDeletionsWithoutVersion ? ofDeleted : "")),
-        deletions);
+            .formatted(rowKeys + (hasEpochs ? ofDeleted : "") + ofTies),
+        others);
   }
 
   private Sql ranked(String selection, String objects) {
@@ -204,28 +249,56 @@ final class RowRank {
                     "least(event_time, ifNull(%s, event_time))".formatted(column.storedName()))
             .orElse("event_time");
     String versionName = version.map(TypedColumn::storedName).orElse("");
-    return Sql.of(RANKED_ROWS)
-        .with("time_and_type", isActionFirst ? ACTION_FIRST.formatted(versionName) : TIME_FIRST)
+    String deletions = hasDeletionsWithoutVersion ? DELETIONS : "";
+    return ordered(versionName)
         .with("selection", selection)
-        .with("deletions", hasDeletionsWithoutVersion ? DELETIONS : "")
+        .with("deletions", hasRestores ? DELETIONS_AND_RESTORES : deletions)
         .with("objects", objects)
         .with(
             "may_tie",
-            "${in_chunk} AND received_at IN (SELECT received_at FROM ${table} WHERE ${in_chunk} AND ${new_rows})")
+            "${in_chunk} AND "
+                + (hasPreviousValues ? SAME_TIME : SAME_RECEIPT)
+                    .formatted("${in_chunk} AND ${new_rows}"))
         .with("in_chunk", IN_CHUNK)
         .with(
             "outlives_deletions",
             hasDeletionsWithoutVersion ? rankOf(began) + " > _deleted_at" : "true")
-        .with("deletes_without_version", "${deletes} AND isNull(" + versionName + ")")
+        .with(
+            "starts_epoch",
+            "(${deletes_without_version}" + (hasRestores ? " OR ${restores})" : ")"))
+        .with(
+            "deletes_without_version",
+            hasDeletionsWithoutVersion ? "${deletes} AND isNull(" + versionName + ")" : "false")
+        .with("is_undone", IS_UNDONE)
+        .with("has_own_time", table.byAction() ? "false" : "payload_time != 0")
+        .with("time_and_receipt", "bitShiftLeft(toUInt128(${time}), 60) + ${receipt}")
+        .with("receipt", RECEIPT)
         .with("deletion_time", rankOf(table.byAction() ? "received_at" : "event_time"))
         .with("time", rankOf("event_time"))
         .with("table", database + "." + table.storedName())
         .with("row_key", table.rowKey())
         .with("key", String.join(", ", key()))
         .with("has_key", String.join(" IS NOT NULL AND ", key()) + " IS NOT NULL")
+        .with("restores", table.restoreCondition())
         .with("deletes", table.deletionCondition())
         .with("type_position", table.typePosition())
         .with("types", table.typeCondition());
+  }
+
+  /** Returns the rows with {@code _order}. Previous values decide before the position of a type. */
+  private Sql ordered(String versionName) {
+    String timeFirst = hasPreviousValues ? "_time * 65536" : TIME_FIRST;
+    String first = isActionFirst ? ACTION_FIRST.formatted(versionName, timeFirst) : timeFirst;
+    if (!hasPreviousValues) {
+      return Sql.of(ROWS).with("order", ORDER.formatted(first));
+    }
+    List<String> tie = new ArrayList<>(key());
+    tie.addAll(versionParts());
+    tie.add("_tie");
+    return ChangeOrder.of(
+        Sql.of(ROWS).with("order", first + " AS _tie"),
+        String.join(", ", tie),
+        "${type_position}, ${receipt}, " + id());
   }
 
   /** Maps the times from 1900 to 2100 to positive numbers of 45 bits, with future times lowest. */

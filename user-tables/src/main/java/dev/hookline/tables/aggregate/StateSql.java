@@ -203,11 +203,12 @@ final class StateSql implements AggregateSql {
     String objects =
         "(%s) IN (SELECT %<s FROM %s WHERE (%s) IN (%s))"
             .formatted(key, table.storedName(), table.rowKey(), rowKeys);
-    // The worker may not have added a later deletion yet, which would raise the ranks.
-    String deletions = objects + " AND received_at <= (SELECT max(received_at) FROM ${events})";
+    // The worker may not have added a later deletion, restore or tie yet, which would raise the
+    // ranks.
+    String others = objects + " AND received_at <= (SELECT max(received_at) FROM ${events})";
     return comparison(scope, this::computedRank, this::storedRank)
         .with("objects", objects)
-        .with("rows", rank.rowsWithKey(rowKeys, deletions))
+        .with("rows", rank.rowsWithKey(rowKeys, others))
         .with("events", "normalized_events WHERE " + table.sourceCondition() + " AND ${in_scope}")
         .with("in_scope", scope.events().orElseThrow());
   }

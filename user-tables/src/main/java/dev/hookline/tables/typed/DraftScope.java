@@ -27,6 +27,12 @@ public record DraftScope(
   private static final String IN_SCOPE =
       "source = {source:String} AND hasAny({types:Array(String)}, [event_type, event_type || '.' || action])";
 
+  private static final String GUESSED_DELETION =
+      """
+      # Check the next line in the sender's docs, because it is a guess from the name. Remove a type if the object still
+      # exists afterwards, as a cancelled subscription does, or if only a part of it is deleted.
+      """;
+
   private static final int MAX_LISTED_OBJECTS = 30;
 
   /**
@@ -92,15 +98,46 @@ public record DraftScope(
     return builtInObject().map(object -> object.order(types)).orElse(types);
   }
 
-  /** Returns the entries of the file's {@code deletedBy}. */
-  List<String> deletions() {
-    return orderedTypes().stream()
-        .filter(
-            type ->
-                builtInObject()
-                    .map(object -> object.deletedBy().contains(type))
-                    .orElseGet(() -> EventTypeGrouper.isDeletion(type)))
-        .toList();
+  /**
+   * Returns the file's lines for {@code deletedBy} and {@code restoredBy}.
+   *
+   * @param idPath the keys that lead to the object's id, in snake_case
+   */
+  String deletionsToYaml(List<String> idPath) {
+    Optional<ShippedObject> shipped = ShippedObject.find(source, types);
+    Optional<List<String>> known =
+        builtInObject()
+            .map(BuiltInObject::deletedBy)
+            .or(() -> shipped.map(ShippedObject::deletedBy));
+    List<String> deletions =
+        orderedTypes().stream()
+            .filter(
+                type ->
+                    known
+                        .map(all -> all.contains(type))
+                        .orElseGet(() -> EventTypeGrouper.mayDelete(type, idPath)))
+            .toList();
+    if (deletions.isEmpty()) {
+      List<String> suspects =
+          types.stream()
+              .filter(type -> known.isEmpty() && EventTypeGrouper.isDeletion(type))
+              .toList();
+      return suspects.isEmpty()
+          ? "# deletedBy: [TYPE]    # the event types after which the object no longer exists"
+          : "# deletedBy: %s    # left out, because the key's object seems to exist afterwards"
+              .formatted(YamlText.list(suspects));
+    }
+    List<String> restores =
+        shipped
+            .map(ShippedObject::restoredBy)
+            .orElse(EventTypeGrouper.restoresOf(deletions))
+            .stream()
+            .filter(types::contains)
+            .toList();
+    return (known.isPresent() ? "" : GUESSED_DELETION)
+        + "deletedBy: "
+        + YamlText.list(deletions)
+        + (restores.isEmpty() ? "" : "\nrestoredBy: " + YamlText.list(restores));
   }
 
   /** Returns the file's lines that select the events. */

@@ -1,12 +1,13 @@
 package dev.hookline.tables.typed;
 
-import com.fasterxml.jackson.core.type.TypeReference;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -14,8 +15,8 @@ import java.util.regex.Pattern;
  */
 final class EventTypeGrouper {
 
-  private static final Map<String, Map<String, List<String>>> SHIPPED =
-      YamlText.readResource("object-types.yaml", new TypeReference<>() {});
+  private static final Pattern DELETING_VERB =
+      Pattern.compile("(?i)(soft[\\W_]?)?(delete|destroy|remove|trash)(e?d)?(?=([\\W_]v\\d+)?$)");
 
   /** The verb at the end of {@code order.paid}, {@code orders/create} or {@code OrderShipped}. */
   private static final Pattern ACTION =
@@ -30,7 +31,8 @@ final class EventTypeGrouper {
    * order, except that creations and updates come first, and deletions last.
    */
   static Map<String, List<String>> group(String source, List<String> types) {
-    Map<String, List<String>> shipped = new LinkedHashMap<>(SHIPPED.getOrDefault(source, Map.of()));
+    Map<String, List<String>> shipped = new LinkedHashMap<>();
+    ShippedObject.of(source).forEach((name, object) -> shipped.put(name, object.allTypes()));
     BuiltInObject.of(source).forEach((name, object) -> shipped.put(name, object.eventTypes()));
     Map<String, List<String>> objects = new LinkedHashMap<>(shipped);
     objects.values().removeIf(all -> Collections.disjoint(all, types));
@@ -53,7 +55,57 @@ final class EventTypeGrouper {
 
   /** Returns whether these are all types of a shipped object. */
   static boolean isShipped(String source, List<String> types) {
-    return SHIPPED.getOrDefault(source, Map.of()).containsValue(types);
+    return ShippedObject.of(source).values().stream()
+        .anyMatch(object -> object.allTypes().equals(types));
+  }
+
+  /**
+   * Returns the names that the restores of these deletions may have, such as {@code order.restored}
+   * and {@code order.undeleted} for {@code order.deleted}.
+   */
+  static List<String> restoresOf(List<String> deletions) {
+    List<String> restores = new ArrayList<>();
+    for (String deletion : deletions) {
+      Matcher verb = DELETING_VERB.matcher(deletion);
+      if (verb.find()) {
+        String found = verb.group();
+        List<String> opposites =
+            verb.group(3) == null
+                ? List.of("restore", "undelete", "untrash")
+                : List.of("restored", "undeleted", "untrashed");
+        opposites.forEach(opposite -> restores.add(verb.replaceFirst(inCaseOf(found, opposite))));
+      }
+    }
+    return restores.stream().distinct().toList();
+  }
+
+  private static String inCaseOf(String example, String word) {
+    String upper = word.toUpperCase(Locale.ROOT);
+    if (Character.isLowerCase(example.charAt(0))) {
+      return word;
+    }
+    return Character.isLowerCase(example.charAt(1)) ? upper.charAt(0) + word.substring(1) : upper;
+  }
+
+  /**
+   * Returns whether a type may delete the object whose id is at a path. If the path names an
+   * object, the type must name it too: {@code pullrequest:comment_deleted} does not delete {@code
+   * pullrequest.id}.
+   *
+   * @param idPath in snake_case
+   */
+  static boolean mayDelete(String type, List<String> idPath) {
+    String owner =
+        idPath.subList(0, idPath.size() - 1).stream()
+            .filter(key -> !key.matches("data|object|payload|resource|entity|detail|content|event"))
+            .reduce((outer, inner) -> inner)
+            .orElse("");
+    String subject =
+        SampledField.toSnakeCase(withoutVerb(type)).replaceFirst("_(soft|hard|permanently)$", "");
+    return isDeletion(type)
+        && !ShippedObject.isKeptBy(type)
+        && (subject.isEmpty()
+            || subject.replace("_", "").matches(".*" + owner.replace("_", "") + "(e?s)?"));
   }
 
   static boolean isDeletion(String type) {

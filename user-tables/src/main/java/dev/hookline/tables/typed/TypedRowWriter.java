@@ -243,6 +243,7 @@ final class TypedRowWriter {
         values.add(PayloadSql.hasPath(columns.get(i)) + " AS present" + i);
       }
     }
+    table.previousValues().ifPresent(previous -> previous.addColumns(names, values, texts));
     laterColumns.forEach(names::add);
     laterColumns.forEach(values::add);
     if (hasUnfit) {
@@ -300,6 +301,7 @@ final class TypedRowWriter {
         values.add("toBool(%s)".formatted(PayloadSql.hasPath(column)));
       }
     }
+    table.previousValues().ifPresent(previous -> previous.addColumns(names, values, texts));
     Sql query =
         forBatch(WRONG_VALUES, batch)
             .with("page", inPage(page))

@@ -7,7 +7,9 @@ import dev.hookline.clients.clickhouse.Literals;
 import dev.hookline.contract.ContentHash;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The definition of a typed table. It is stored as the table's comment, so the worker needs no
@@ -43,10 +45,23 @@ public record TypedTable(
    *
    * @param key the names of columns; empty if the table has no current state
    * @param version the name of a column, or an empty string
+   * @param restoredBy stored only if it has an entry, like {@code previous}, so that other
+   *     definitions keep their checksums
+   * @param previous null if the sender is not known to send previous values
    */
   public record StateRule(
-      List<String> key, List<String> deletedBy, String version, boolean partial) {
-    static final StateRule NONE = new StateRule(List.of(), List.of(), "", false);
+      List<String> key,
+      List<String> deletedBy,
+      String version,
+      boolean partial,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> restoredBy,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable PreviousValues previous) {
+    static final StateRule NONE = new StateRule(List.of(), List.of(), "", false, List.of(), null);
+
+    /** Sets the default of {@code restoredBy}. */
+    public StateRule {
+      restoredBy = Objects.requireNonNullElse(restoredBy, List.of());
+    }
   }
 
   /** Sets the defaults of {@code sources} and {@code state}. */
@@ -90,6 +105,16 @@ public record TypedTable(
     return isAnyOf(state.deletedBy(), "action");
   }
 
+  /** Returns the SQL condition for the rows that undo a deletion. */
+  public String restoreCondition() {
+    return isAnyOf(state.restoredBy(), "action");
+  }
+
+  /** Returns where the updates have their previous values, if they do. */
+  public Optional<PreviousValues> previousValues() {
+    return Optional.ofNullable(state.previous());
+  }
+
   /** Returns SQL for a row's position in {@link #types}. The entry for its action counts first. */
   public String typePosition() {
     return "indexOf(%s, %s)".formatted(Literals.of(types), entryIn(types, "action"));
@@ -97,7 +122,8 @@ public record TypedTable(
 
   /** Returns the event types of which the definition names an action. */
   List<String> typesWithActions() {
-    return Stream.concat(types.stream(), state.deletedBy().stream())
+    return Stream.of(types, state.deletedBy(), state.restoredBy())
+        .flatMap(List::stream)
         .filter(type -> byAction && type.contains("."))
         .map(TypedTable::withoutAction)
         .toList();

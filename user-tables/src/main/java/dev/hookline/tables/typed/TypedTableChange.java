@@ -58,6 +58,8 @@ final class TypedTableChange {
             && Set.copyOf(old.types()).equals(Set.copyOf(wanted.types()))
             && old.byAction() == wanted.byAction()
             && !becomesPartial()
+            && (wanted.previousValues().isEmpty()
+                || wanted.previousValues().equals(old.previousValues()))
             && !hasStaleRows;
     for (TypedColumn column : wanted.columns()) {
       TypedColumn match = matches.get(column);

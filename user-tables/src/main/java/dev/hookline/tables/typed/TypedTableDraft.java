@@ -160,9 +160,9 @@ public final class TypedTableDraft {
     lines.add(HEADER.formatted("with the main fields of this object")).add(scope.toYaml());
     lines.add(
         stateRule(
-            scope,
             object.key().stream().map(BuiltInObject::nameOf).toList(),
             BuiltInObject.nameOf(object.version())));
+    lines.add(scope.deletionsToYaml(List.of(object.path(), "id")));
     if (object.partial()) {
       lines.add("partial: true    # a field that an event lacks keeps its value");
     }
@@ -236,11 +236,11 @@ public final class TypedTableDraft {
             .findFirst()
             .map(names::get)
             .orElse("");
-    return stateRule(scope, List.of(nameOf(id)), version);
+    return stateRule(List.of(nameOf(id)), version) + "\n" + scope.deletionsToYaml(id.keys);
   }
 
   /** Takes the names of columns; the version may be an empty string. */
-  private static String stateRule(DraftScope scope, List<String> key, String version) {
+  private static String stateRule(List<String> key, String version) {
     StringJoiner lines = new StringJoiner("\n");
     lines.add(
         "key: %s    # adds the view NAME_current, with the newest row of each object"
@@ -248,10 +248,6 @@ public final class TypedTableDraft {
     if (!version.isEmpty()) {
       lines.add("version: %s    # decides which row is the newest".formatted(version));
     }
-    lines.add(
-        scope.deletions().isEmpty()
-            ? "# deletedBy: [TYPE]    # the event types that delete an object"
-            : "deletedBy: " + YamlText.list(scope.deletions()));
     return lines.toString();
   }
 

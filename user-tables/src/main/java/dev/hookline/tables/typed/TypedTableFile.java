@@ -3,6 +3,7 @@ package dev.hookline.tables.typed;
 import dev.hookline.config.Setting;
 import dev.hookline.config.SettingException;
 import java.time.ZoneId;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,6 +18,7 @@ import java.util.stream.Stream;
  *     they happen; empty for all
  * @param key the columns that identify an object; empty for a table without a current state
  * @param deletedBy the event types that delete an object
+ * @param restoredBy the event types that undo a deletion; by default those that are named so
  * @param version a column that grows with each change of an object
  * @param partial whether an event has only the fields that have changed
  * @param columns by name, in the file's order
@@ -26,6 +28,7 @@ public record TypedTableFile(
     @Setting(bracketsOptional = true) List<String> types,
     @Setting(bracketsOptional = true) List<String> key,
     @Setting(bracketsOptional = true) List<String> deletedBy,
+    @Setting(bracketsOptional = true) List<String> restoredBy,
     Optional<String> version,
     @Setting("false") boolean partial,
     @Setting(min = "1", max = "100") Map<String, Column> columns) {
@@ -99,26 +102,49 @@ public record TypedTableFile(
     require(!key.isEmpty() || deletedBy.isEmpty(), "deletedBy", needsKey);
     require(!key.isEmpty() || version.isEmpty(), "version", needsKey);
     require(!key.isEmpty() || !partial, "partial", needsKey);
+    require(
+        restoredBy.isEmpty() || !deletedBy.isEmpty(),
+        "restoredBy",
+        "needs 'deletedBy', the types that delete an object; set that, or remove this");
+    require(
+        Collections.disjoint(restoredBy, deletedBy),
+        "restoredBy",
+        "has a type that is also in 'deletedBy'; remove it from one of the two");
   }
 
   /** Returns the definition of a table that does not exist yet. */
   TypedTable toTable(String name, long revision) {
-    List<String> allTypes =
-        types.isEmpty()
-            ? types
-            : Stream.concat(types.stream(), deletedBy.stream()).distinct().toList();
+    List<String> named =
+        Stream.of(types, restoredBy, deletedBy).flatMap(List::stream).distinct().toList();
+    List<String> keyPaths =
+        columns.entrySet().stream()
+            .filter(column -> key.contains(column.getKey()))
+            .flatMap(column -> column.getValue().path().stream())
+            .toList();
     return new TypedTable(
         name,
         source.get(0),
         source.stream().distinct().toList(),
-        allTypes,
+        types.isEmpty() ? types : named,
         source.stream().anyMatch(SOURCES_WITH_ACTIONS::contains)
-            && Stream.concat(types.stream(), deletedBy.stream())
-                .anyMatch(type -> type.contains(".")),
+            && named.stream().anyMatch(type -> type.contains(".")),
         columns.keySet().stream().map(this::toColumn).toList(),
         new TypedTable.StateRule(
-            key.stream().distinct().toList(), deletedBy, version.orElse(""), partial),
+            key.stream().distinct().toList(),
+            deletedBy,
+            version.orElse(""),
+            partial,
+            restores(),
+            PreviousValues.find(source, keyPaths).orElse(null)),
         revision);
+  }
+
+  private List<String> restores() {
+    return restoredBy.isEmpty()
+        ? EventTypeGrouper.restoresOf(deletedBy).stream()
+            .filter(type -> (types.isEmpty() || types.contains(type)) && !deletedBy.contains(type))
+            .toList()
+        : restoredBy;
   }
 
   /** An erasure must not change the current state, so it keeps the key and the version. */

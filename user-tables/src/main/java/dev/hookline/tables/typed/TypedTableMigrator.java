@@ -293,6 +293,10 @@ public final class TypedTableMigrator {
         declarations.add(prefix + column.presenceName() + " Bool");
       }
     }
+    if (table.previousValues().isPresent()) {
+      PreviousValues.COLUMNS.forEach(
+          name -> declarations.add(prefix + name + " " + PreviousValues.COLUMN_TYPE));
+    }
     return declarations.toString();
   }
 

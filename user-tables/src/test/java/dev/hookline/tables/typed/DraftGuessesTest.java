@@ -17,7 +17,7 @@ class DraftGuessesTest {
       delimiter = '|',
       textBlock =
           """
-          stripe  | customer.source.created,customer.updated    | {customer=[customer.created, customer.updated, customer.deleted], customer.source=[customer.source.created]}
+          stripe  | customer.card.created,customer.updated      | {customer=[customer.created, customer.updated, customer.deleted], customer.card=[customer.card.created]}
           stripe  | charge.refund.updated                       | {refund=[refund.created, charge.refund.updated, refund.updated, refund.failed]}
           shopify | orders/edited,refunds/create                | {refunds=[refunds/create], orders/edited=[orders/edited]}
           shop    | a.deleted,a.payment_failed,a.paid,a.created | {a=[a.created, a.payment_failed, a.paid, a.deleted]}
@@ -30,6 +30,18 @@ class DraftGuessesTest {
   void typesAreGroupedByTheirObject(String source, String types, String objects) {
     assertThat(EventTypeGrouper.group("custom-" + source, List.of(types.split(","))))
         .hasToString(objects);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "order.deleted, order.restored",
+    "orders/delete, orders/undelete",
+    "ticket.soft_deleted, ticket.undeleted",
+    "OrderRemoved, OrderRestored",
+    "FILE_TRASHED.v2, FILE_UNTRASHED.v2"
+  })
+  void aRestoreIsNamedLikeItsDeletion(String deletion, String restore) {
+    assertThat(EventTypeGrouper.restoresOf(List.of(deletion))).contains(restore);
   }
 
   @Test

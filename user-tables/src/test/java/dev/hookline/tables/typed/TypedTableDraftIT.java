@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class TypedTableDraftIT {
@@ -140,6 +141,66 @@ class TypedTableDraftIT {
     DraftScope refunds = DraftScope.ofObject(shop.writer(), "custom-stripe", Optional.of("refund"));
     assertThatThrownBy(() -> TypedTableDraft.of(shop.writer(), refunds))
         .hasMessageContaining("--object: invoice, subscription, customer, invoice.upcoming");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"custom-stripe", "custom-second-account"})
+  void aCancelledSubscriptionStays(String source) throws IOException {
+    String payload = "{\"data\": {\"object\": {\"id\": \"sub_1\", \"status\": \"%s\"}}}";
+    shop.store(source, "customer.subscription.deleted", "e2", 0, 0, payload.formatted("canceled"));
+    shop.store(source, "customer.subscription.created", "e1", 0, 1, payload.formatted("active"));
+
+    applyDraft(source);
+
+    assertThat(shop.current("id, status")).containsExactly("sub_1 canceled");
+  }
+
+  /** The draft has seen one type. Its deletions and restores are those of the sender's docs. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          stripe      | customer.discount.created | deletedBy: [customer.discount.deleted]
+          shopify     | orders/paid               | deletedBy: [orders/delete]
+          woocommerce | order.created             | deletedBy: [order.deleted];restoredBy: [order.restored]
+          notion      | page.moved                | deletedBy: [page.deleted];restoredBy: [page.undeleted]
+          zendesk     | zen:event-type:user.identity_deleted | deletedBy: ["zen:event-type:user.deleted"]
+          """)
+  void aKnownSendersDeletionIsNoGuess(String sender, String type, String lines) throws IOException {
+    shop.store("custom-" + sender, type, "e1", 0, 0, "{\"data\": {\"id\": 1}}");
+
+    assertThat(applyDraft("custom-" + sender))
+        .contains("\n" + lines.replace(';', '\n') + "\ncolumns:")
+        .doesNotContain("guess");
+  }
+
+  @Test
+  void anotherSendersDeletionIsMarkedAsAGuess() throws IOException {
+    shop.store("custom-shop", "order.deleted", "e1", 0, 0, "{\"order\": {\"id\": 1}}");
+    shop.store("custom-shop", "order.restored", "e2", 1, 1, "{\"order\": {\"id\": 1}}");
+
+    assertThat(applyDraft())
+        .contains(
+            "guess from the name", "\ndeletedBy: [order.deleted]\nrestoredBy: [order.restored]");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          bitbucket | pullrequest:comment_deleted | {"pullrequest": {"id": 1, "a": 1, "b": 1}, "comment": {"id": 2}}
+          chargebee | card_deleted                | {"content": {"customer": {"id": 1, "a": 1}, "card": {"b": 1}}}
+          notion    | page.transcription_block.transcript_deleted | {"entity": {"id": 1}}
+          """)
+  void theDeletionOfAPartLeavesItsParent(String sender, String type, String payload)
+      throws IOException {
+    shop.store("custom-" + sender, type, "e1", 0, 0, payload);
+
+    applyDraft("custom-" + sender);
+
+    assertThat(shop.current("id")).containsExactly("1");
   }
 
   @Test
