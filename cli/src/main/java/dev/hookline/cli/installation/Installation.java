@@ -50,8 +50,8 @@ import java.util.function.Consumer;
  * @param gateway the URL to which webhooks are sent
  * @param admin the admin URL of each gateway, which serves {@code /readyz}
  * @param outbox the outbox's PostgreSQL database, if there is one
- * @param sync whether {@code hookline migrate} makes Kafka fsync each record of a single-replica
- *     topic
+ * @param sync whether {@code hookline migrate} makes ClickHouse's tables fsync their parts, and
+ *     Kafka each record that only one broker may have
  * @param flink the REST API of each JobManager
  * @param tables the directory with the definitions of the user's tables
  * @param backup where ClickHouse stores its backups

@@ -1,9 +1,11 @@
 package dev.hookline.cli.installation;
 
 import dev.hookline.clients.HooklineException;
+import dev.hookline.clients.Numbers;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.ClickHouseException;
 import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.clients.clickhouse.TableSync;
 import dev.hookline.clients.kafka.TopicSetup;
 import dev.hookline.clients.kafka.WebhookLog;
 import dev.hookline.maintenance.erasure.RowRewrite;
@@ -51,6 +53,12 @@ public final class InstallationMigrator {
       done.add(
           "the migration's user may not run these statements; ask an administrator to run them, or to run 'hookline migrate':");
       report.denied().forEach(statement -> done.add(statement + ";"));
+    }
+    if (installation.sync()) {
+      int tables = TableSync.apply(migrationClient(installation));
+      if (tables > 0) {
+        done.add("turned on syncing to disk for %s".formatted(Numbers.count(tables, "table")));
+      }
     }
     if (report.isNewDatabase()) {
       markIfLost(installation).ifPresent(done::add);

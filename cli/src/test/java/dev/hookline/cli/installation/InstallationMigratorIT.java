@@ -9,6 +9,7 @@ import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.ClickHouseException;
 import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.clients.clickhouse.TableSync;
 import dev.hookline.clients.kafka.WebhookLog;
 import dev.hookline.maintenance.table.MergeTreeTable;
 import dev.hookline.standalone.servers.Password;
@@ -143,6 +144,19 @@ class InstallationMigratorIT {
     InstallationMigrator.apply(installation);
 
     assertThat(writer.strings(Sql.of("SELECT login FROM own"))).containsExactly("erased");
+  }
+
+  @Test
+  void theTablesSyncTheirPartsUnlessThatIsTurnedOff() {
+    Map<String, String> environment = environment("sync.");
+    environment.put("HOOKLINE_SYNC", "false");
+    Installation installation = withPrefix("sync.");
+
+    InstallationMigrator.apply(Installations.of(environment));
+    assertThat(TableSync.unsynced(installation.requireWriter())).isNotEmpty();
+
+    InstallationMigrator.apply(installation);
+    assertThat(TableSync.unsynced(installation.requireWriter())).isEmpty();
   }
 
   @Test

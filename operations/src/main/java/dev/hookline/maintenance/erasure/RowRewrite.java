@@ -5,6 +5,7 @@ import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.ClickHouseException;
 import dev.hookline.clients.clickhouse.Replicas;
 import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.clients.clickhouse.TableSync;
 import dev.hookline.maintenance.table.MergeTreeTable;
 import dev.hookline.maintenance.table.MergeTreeTable.Column;
 import dev.hookline.maintenance.table.StagingTables;
@@ -109,8 +110,8 @@ public final class RowRewrite {
     // least one sees the other.
     writer.execute(
         rows.bind(
-            "CREATE TABLE %sdraft ENGINE = MergeTree ORDER BY tuple() EMPTY AS %s"
-                .formatted(prefix, oldRows)));
+            "CREATE TABLE %sdraft ENGINE = MergeTree ORDER BY tuple()%s EMPTY AS %s"
+                .formatted(prefix, TableSync.settingsClause(writer), oldRows)));
     StagingTables.list(writer, StagingTables.anyPrefix(PartitionMutation.COMMAND) + tableId())
         .stream()
         .map(RowRewrite::prefixOf)

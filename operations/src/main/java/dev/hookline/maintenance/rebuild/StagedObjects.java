@@ -3,6 +3,7 @@ package dev.hookline.maintenance.rebuild;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Replicas;
 import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.clients.clickhouse.TableSync;
 import dev.hookline.maintenance.table.StagingTables;
 import dev.hookline.model.ModelObject;
 import dev.hookline.model.ObjectType;
@@ -27,8 +28,7 @@ final class StagedObjects {
   private static final String IDENTITY = "sipHash64(org, source, event_id)";
 
   /** Makes an insert fail when the disk is nearly full, as the migrations do for live tables. */
-  private static final String SETTINGS =
-      "SETTINGS min_free_disk_bytes_to_perform_insert = 268435456";
+  private static final String SETTINGS = "min_free_disk_bytes_to_perform_insert = 268435456";
 
   private final ClickHouseClient writer;
   private final Map<ObjectType, ObjectTable> tables;
@@ -54,16 +54,17 @@ final class StagedObjects {
                 "KILL MUTATION WHERE database = {database:String} AND match(command, {tables:String})")
             .bind("database", writer.database())
             .bind("tables", StagingTables.anyPrefix(COMMAND)));
+    String settings = TableSync.settingsClause(writer, SETTINGS);
     run(
         """
         CREATE TABLE %s ENGINE = MergeTree ORDER BY (toYYYYMM(payload_time), %s) %s
         EMPTY AS SELECT %s, true AS was_read FROM normalized_events"""
-            .formatted(events, StoredEventReader.KEY, SETTINGS, StoredEventReader.KEY));
+            .formatted(events, StoredEventReader.KEY, settings, StoredEventReader.KEY));
     for (ObjectTable table : tables.values()) {
       run(
           "CREATE TABLE %s ENGINE = ReplacingMergeTree(version) ORDER BY (%s) %s EMPTY AS SELECT %s FROM %s"
               .formatted(
-                  staged(table.name()), table.key(), SETTINGS, table.columns(), table.name()));
+                  staged(table.name()), table.key(), settings, table.columns(), table.name()));
     }
   }
 

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.TableSync;
+import dev.hookline.maintenance.table.MergeTreeTable;
 import dev.hookline.maintenance.table.StagingTables;
 import dev.hookline.outbox.OutboxConfig;
 import dev.hookline.schema.MigratedDatabase;
@@ -63,6 +65,18 @@ class RowRewriteIT {
     erasures.sweepNew(step -> {});
 
     assertErased(statement);
+  }
+
+  @Test
+  void theJournalAndTheCopiesSyncLikeTheOtherTables() throws IOException {
+    createTable("MergeTree");
+    insertRows();
+    TableSync.apply(writer);
+
+    assertThat(sweep(sql -> !sql.contains("MOVE PARTITION"))).isFalse();
+
+    assertThat(MergeTreeTable.all(writer).keySet()).anyMatch(name -> name.endsWith("journal"));
+    assertThat(TableSync.unsynced(writer)).isEmpty();
   }
 
   @Test

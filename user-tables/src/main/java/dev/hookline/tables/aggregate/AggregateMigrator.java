@@ -4,6 +4,7 @@ import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Literals;
 import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.clients.clickhouse.TableSync;
 import dev.hookline.schema.ClusterDdl;
 import dev.hookline.tables.TableFolder;
 import dev.hookline.tables.aggregate.AggregateCatalog.AggregateView;
@@ -27,13 +28,13 @@ public final class AggregateMigrator {
    * Eager merges leave FINAL fewer rows to read. A swap syncs no file, and the parts that a power
    * cut then breaks must not keep ClickHouse from starting.
    */
-  private static final String CREATE_TABLE =
+  private static final String SETTINGS =
       """
-      CREATE TABLE IF NOT EXISTS %s (%s) %s
-      SETTINGS merge_selector_base = 3, merge_selector_enable_heuristic_to_remove_small_parts_at_right = 0,
-          min_bytes_for_wide_part = 67108864, min_free_disk_bytes_to_perform_insert = 268435456,
-          max_suspicious_broken_parts = 1000000, max_suspicious_broken_parts_bytes = 1000000000000000
-      COMMENT %s""";
+      merge_selector_base = 3, merge_selector_enable_heuristic_to_remove_small_parts_at_right = 0,
+      min_bytes_for_wide_part = 67108864, min_free_disk_bytes_to_perform_insert = 268435456,
+      max_suspicious_broken_parts = 1000000, max_suspicious_broken_parts_bytes = 1000000000000000""";
+
+  private static final String CREATE_TABLE = "CREATE TABLE IF NOT EXISTS %s (%s) %s%s COMMENT %s";
 
   private final ClickHouseClient client;
   private final String cluster;
@@ -211,6 +212,7 @@ public final class AggregateMigrator {
               client.database() + "." + name,
               columns,
               sql.engine(),
+              TableSync.settingsClause(client, SETTINGS),
               Literals.of(aggregate.toJson())));
     }
   }

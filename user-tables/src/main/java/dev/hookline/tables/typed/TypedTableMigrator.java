@@ -6,6 +6,7 @@ import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.ClickHouseException;
 import dev.hookline.clients.clickhouse.Literals;
 import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.clients.clickhouse.TableSync;
 import dev.hookline.schema.ClusterDdl;
 import dev.hookline.tables.TableFolder;
 import java.nio.file.Path;
@@ -35,9 +36,12 @@ public final class TypedTableMigrator {
           INDEX %s, INDEX %s)
       ENGINE = ReplacingMergeTree(version) PARTITION BY toYYYYMM(payload_time)
       PRIMARY KEY (org, event_type, payload_time, event_id) ORDER BY (org, event_type, payload_time, event_id, other_source)
-      SETTINGS enable_block_number_column = 1, min_free_disk_bytes_to_perform_insert = 268435456,
-          merge_selector_enable_heuristic_to_remove_small_parts_at_right = 0
-      COMMENT %s""";
+      %s COMMENT %s""";
+
+  private static final String SETTINGS =
+      """
+      enable_block_number_column = 1, min_free_disk_bytes_to_perform_insert = 268435456,
+      merge_selector_enable_heuristic_to_remove_small_parts_at_right = 0""";
 
   /**
    * A minmax index on the column itself would lose rows: see docs/read/views.md#filters-on-a-time.
@@ -207,6 +211,7 @@ public final class TypedTableMigrator {
             declarations("", table),
             BY_RECEIPT,
             BY_TIME,
+            TableSync.settingsClause(client, SETTINGS),
             Literals.of(TypedTables.comment(table))));
   }
 
