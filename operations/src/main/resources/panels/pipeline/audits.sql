@@ -7,7 +7,7 @@ WITH arraySum(mapValues(JSONExtract(report, 'to_offsets', 'Map(String, Int64)'))
     - arraySum(mapValues(JSONExtract(report, 'from_offsets', 'Map(String, Int64)'))) AS offsets
 SELECT
     audited_at,
-    multiIf(NOT settled, 'not settled', ok, 'good', accepted + rows + invented = 0, 'nothing to compare', 'wrong') AS result,
+    multiIf(NOT settled, 'not settled', ok, 'good', accepted + rows + invented + table_difference = 0, 'nothing to compare', 'wrong') AS result,
     multiIf(after_gap, 'new, after a gap', continuous, 'new', ifNull(formatDateTime(since, 'since %F %R UTC'), 'all')) AS records,
     greatest(offsets, toInt64(accepted)) AS events_compared,
     rows AS stored,
@@ -20,6 +20,6 @@ SELECT
         + aggregate_difference + view_difference + object_difference + table_difference + fact_difference AS differences
 FROM v_audits
 WHERE audited_at >= {from:DateTime64(3, 'UTC')} AND audited_at < {to:DateTime64(3, 'UTC')}
-    AND (accepted > 0 OR after_gap OR NOT continuous)
+    AND (accepted > 0 OR table_difference > 0 OR after_gap OR NOT continuous)
 ORDER BY audited_at DESC
 LIMIT 20

@@ -178,7 +178,10 @@ public final class Audit {
   /** Returns the coverage. It lacks {@code completeUntil} if earlier records remain unaudited. */
   private AuditReport.Coverage coverage(
       AuditStart start, boolean isAllInKafka, OffsetRanges offsets) {
-    boolean all = since.isEmpty() || AuditedOffsets.read(clickHouse).isContinuedBy(offsets);
+    boolean all =
+        since.isEmpty()
+            || (AuditedOffsets.read(clickHouse).isContinuedBy(offsets)
+                && TableAuditOffsets.read(clickHouse).withSkipped(offsets).equals(offsets));
     Instant until = isAllInKafka ? start.time() : AuditedOffsets.read(clickHouse).completeUntil();
     return new AuditReport.Coverage(
         start.order(), all ? Optional.of(until) : Optional.empty(), false, false);

@@ -12,7 +12,8 @@ import java.util.Optional;
 public final class AuditLog {
 
   /** The keys of the report's JSON that have no column of their own in the {@code audits} table. */
-  private static final List<String> NOT_COLUMNS = List.of("from_offsets", "to_offsets", "examples");
+  private static final List<String> NOT_COLUMNS =
+      List.of("from_offsets", "to_offsets", TableAuditOffsets.KEY, "examples");
 
   private AuditLog() {}
 

@@ -9,6 +9,7 @@ import dev.hookline.tables.TableComparison;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -50,17 +51,33 @@ public record AuditReport(
    *     records that are still unaudited
    * @param continuous whether the worker ran the audit
    * @param afterGap whether Kafka had lost records that no audit had compared
+   * @param tableEnds the offsets up to which the users' tables are compared, by partition. Empty if
+   *     they are compared as far as the events
    */
   public record Coverage(
-      Instant startedAt, Optional<Instant> completeUntil, boolean continuous, boolean afterGap) {
+      Instant startedAt,
+      Optional<Instant> completeUntil,
+      boolean continuous,
+      boolean afterGap,
+      Map<Integer, Long> tableEnds) {
 
     /**
      * The coverage of an audit that makes no claim about the time up to which the data is complete.
      */
     public static final Coverage NONE = new Coverage(Instant.EPOCH, Optional.empty(), false, false);
 
+    /** Creates the coverage of an audit that leaves no table to a later one. */
+    public Coverage(
+        Instant startedAt, Optional<Instant> completeUntil, boolean continuous, boolean afterGap) {
+      this(startedAt, completeUntil, continuous, afterGap, Map.of());
+    }
+
     Coverage until(Instant time) {
-      return new Coverage(startedAt, Optional.of(time), continuous, afterGap);
+      return new Coverage(startedAt, Optional.of(time), continuous, afterGap, tableEnds);
+    }
+
+    Coverage withTableEnds(Map<Integer, Long> ends) {
+      return new Coverage(startedAt, completeUntil, continuous, afterGap, ends);
     }
   }
 
@@ -251,6 +268,10 @@ public record AuditReport(
               from.put(partition.toString(), span.from());
               to.put(partition.toString(), span.to());
             });
+    if (!coverage.tableEnds().isEmpty()) {
+      ObjectNode tableEnds = json.putObject(TableAuditOffsets.KEY);
+      coverage.tableEnds().forEach((partition, end) -> tableEnds.put(partition.toString(), end));
+    }
     json.put("accepted", findings.accepted());
     json.put("rejected", findings.rejected());
     json.put("late", findings.late());

@@ -286,17 +286,21 @@ public final class ContinuousAudit implements AutoCloseable {
     }
     Instant stored = Audit.now(clickHouse);
     AuditReport report = compare(offsets, coverage, history.passed(), startedAt);
+    awaitsTables = false;
     if (report.passed() && losses.events() == 0) {
-      report =
+      TableAudit.Result result =
           new TableAudit(clickHouse)
               .compareNew(
                   report,
                   stored.toEpochMilli(),
                   tables,
-                  coverage.until(position.completeUntil()),
+                  position.completeUntil(),
+                  maxRecords,
                   sleeper);
+      report = result.report();
+      awaitsTables = result.obstacle() == TableAudit.Obstacle.LAGGING_TABLE;
+      hasBacklog |= result.obstacle() == TableAudit.Obstacle.BACKLOG;
     }
-    awaitsTables = !report.coverage().equals(coverage);
     if (hasBacklog && report.passed()) {
       backlogEnd = Optional.of(new BacklogEnd(unaudited, claim));
     }

@@ -4,6 +4,7 @@ import dev.hookline.clients.Sleeper;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.clients.kafka.OffsetRanges;
+import dev.hookline.clients.kafka.OffsetRanges.Range;
 import dev.hookline.clients.progress.WaitBudget;
 import dev.hookline.status.StoredLosses;
 import dev.hookline.tables.TableComparison;
@@ -14,7 +15,9 @@ import dev.hookline.tables.UserTables;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -32,6 +35,26 @@ final class TableAudit {
   private static final Duration MAX_IDLE_TIME = Duration.ofMinutes(1);
 
   private static final Instant END_OF_TIME = Instant.parse("2262-01-01T00:00:00Z");
+
+  /** A gateway's clock can be ahead, and events can arrive while an audit notes the offsets. */
+  private static final String FIRST_LEFT_OUT =
+      """
+      SELECT kafka_partition AS partition, min(kafka_offset) AS offset FROM normalized_events
+      WHERE ${in_range} AND received_at >= {before:DateTime64(3, 'UTC')} GROUP BY partition""";
+
+  private record Position(int partition, long offset) {}
+
+  /** What keeps a continuous audit from advancing the time up to which the data is complete. */
+  enum Obstacle {
+    NONE,
+    /** A table could not be compared. */
+    LAGGING_TABLE,
+    /** Events that were skipped earlier remain for the next audit. */
+    BACKLOG
+  }
+
+  /** The report of a continuous audit, with the comparison of the tables. */
+  record Result(AuditReport report, Obstacle obstacle) {}
 
   private interface Comparison {
     TableComparison get() throws InterruptedException;
@@ -58,12 +81,42 @@ final class TableAudit {
         awaitWorker(
             () ->
                 scope.events().isEmpty()
-                    ? tables.compareAggregates(scope)
-                    : compareTouched(events, name -> true),
+                    ? compareAllAggregates(events, scope)
+                    : compareTouched(events, events.offsets(), name -> true),
             waits);
     return events.with(
         rows.plus(values.differing() == 0 ? values : tables.compareValues(scope)).plus(aggregates),
-        events.coverage());
+        events.coverage().withTableEnds(comparedEnds(events, scope)));
+  }
+
+  /**
+   * The comparison of all objects leaves out those that get an event while it runs, so the events
+   * that the continuous audit will no longer see are also compared in its way.
+   */
+  private TableComparison compareAllAggregates(AuditReport events, Scope all)
+      throws InterruptedException {
+    TableComparison result = tables.compareAggregates(all);
+    return result.differing() > 0
+        ? result
+        : inSlices(
+            events,
+            TableAuditOffsets.read(clickHouse).uncompared(events.offsets()),
+            slice -> tables.compareStates(slice, name -> true));
+  }
+
+  /** Returns the {@link AuditReport.Coverage#tableEnds} of a manual audit. */
+  private Map<Integer, Long> comparedEnds(AuditReport events, Scope scope) {
+    if (tables.states(List.of()).isEmpty()) {
+      return Map.of();
+    }
+    Sql query =
+        new AuditScope(events.offsets(), AuditScope.Kind.SINCE)
+            .query(FIRST_LEFT_OUT)
+            .bind("before", scope.receivedBefore());
+    List<Position> leftOut = clickHouse.list(query, Position.class);
+    Map<Integer, Long> ends = new TreeMap<>(events.offsets().ends());
+    leftOut.forEach(first -> ends.put(first.partition(), first.offset()));
+    return leftOut.isEmpty() ? Map.of() : ends;
   }
 
   private static TableComparison awaitWorker(Comparison comparison, WaitBudget waits)
@@ -85,38 +138,61 @@ final class TableAudit {
 
   /**
    * Checks that the users' tables have the rows of the audited events, and that the current states
-   * and rollups reflect them. Returns the report with the result added. It skips tables that the
-   * worker has not yet filled up to {@code stored}.
+   * and rollups reflect them.
+   *
+   * <p>While the worker has not filled a table up to {@code stored}, only the other tables are
+   * compared, and the {@link TableAuditOffsets} stand still. Afterwards all tables are compared
+   * from those offsets on, so each event is compared at most twice.
    *
    * @param stored a time by which the events were stored, in epoch milliseconds on ClickHouse's
    *     clock
-   * @param ifBehind the coverage to report if a table is skipped. It must not advance the time up
-   *     to which the data is reported as complete
+   * @param completeUntil the time of the earlier audits, which stays until all tables are compared
+   * @param maxRecords bounds the number of offsets to compare
    */
-  AuditReport compareNew(
+  Result compareNew(
       AuditReport events,
       long stored,
       Supplier<List<TableProgress>> progress,
-      AuditReport.Coverage ifBehind,
+      Instant completeUntil,
+      int maxRecords,
       Sleeper sleeper)
       throws InterruptedException {
     if (tables.states(List.of()).isEmpty()) {
-      return events;
+      return new Result(events, Obstacle.NONE);
     }
 
+    OffsetRanges due = TableAuditOffsets.read(clickHouse).withSkipped(events.offsets());
     List<String> skipped = awaitTables(stored, progress, sleeper);
+    OffsetRanges offsets = skipped.isEmpty() ? firstOf(due, maxRecords) : events.offsets();
     Predicate<String> isFilled = name -> !skipped.contains(name);
-    TableComparison rows = inSlices(events, slice -> tables.compareRows(slice, isFilled));
-    TableComparison aggregates = compareTouched(events, isFilled);
+    TableComparison rows = inSlices(events, offsets, slice -> tables.compareRows(slice, isFilled));
+    TableComparison aggregates = compareTouched(events, offsets, isFilled);
     boolean isBehind = !skipped.isEmpty();
     if (aggregates.differing() > 0) {
       // After an erasure has changed typed rows, the worker needs a moment to notice that it must
       // rebuild. It has noticed once its watermark has passed the present, or is unknown.
       List<String> rebuilding = awaitTables(tables.now(), progress, sleeper);
-      aggregates = compareTouched(events, isFilled.and(name -> !rebuilding.contains(name)));
+      aggregates =
+          compareTouched(events, offsets, isFilled.and(name -> !rebuilding.contains(name)));
       isBehind |= !rebuilding.isEmpty();
     }
-    return events.with(rows.plus(aggregates), isBehind ? ifBehind : events.coverage());
+    TableComparison result = rows.plus(aggregates);
+    if (!isBehind && offsets.equals(due)) {
+      return new Result(events.with(result, events.coverage()), Obstacle.NONE);
+    }
+    Map<Integer, Long> ends = (isBehind ? firstOf(due, 0) : offsets).ends();
+    return new Result(
+        events.with(result, events.coverage().until(completeUntil).withTableEnds(ends)),
+        isBehind ? Obstacle.LAGGING_TABLE : Obstacle.BACKLOG);
+  }
+
+  /** Returns the start of each range. The records are divided equally among the partitions. */
+  private static OffsetRanges firstOf(OffsetRanges offsets, int records) {
+    long share = -Math.floorDiv(-records, offsets.ranges().size());
+    Map<Integer, Range> ranges = new TreeMap<>(offsets.ranges());
+    ranges.replaceAll(
+        (partition, all) -> new Range(all.from(), Math.min(all.to(), all.from() + share)));
+    return new OffsetRanges(offsets.topicId(), ranges);
   }
 
   /** Waits for the tables that follow closely, and returns those that have not reached the time. */
@@ -131,20 +207,21 @@ final class TableAudit {
   }
 
   /** Rollups are not compared in slices, because many slices touch the same window. */
-  private TableComparison compareTouched(AuditReport events, Predicate<String> names)
+  private TableComparison compareTouched(
+      AuditReport events, OffsetRanges offsets, Predicate<String> names)
       throws InterruptedException {
-    return events.offsets().size() == 0
+    return offsets.size() == 0
         ? TableComparison.NONE
-        : inSlices(events, slice -> tables.compareStates(slice, names))
-            .plus(tables.compareRollups(scope(events, events.offsets(), true), names));
+        : inSlices(events, offsets, slice -> tables.compareStates(slice, names))
+            .plus(tables.compareRollups(scope(events, offsets, true), names));
   }
 
-  private TableComparison inSlices(AuditReport events, Function<Scope, TableComparison> comparison)
+  private TableComparison inSlices(
+      AuditReport events, OffsetRanges offsets, Function<Scope, TableComparison> comparison)
       throws InterruptedException {
-    return events.offsets().size() == 0
+    return offsets.size() == 0
         ? TableComparison.NONE
-        : ParallelSlices.map(
-                events.offsets(), slice -> comparison.apply(scope(events, slice, true)))
+        : ParallelSlices.map(offsets, slice -> comparison.apply(scope(events, slice, true)))
             .stream()
             .reduce(TableComparison.NONE, TableComparison::plus);
   }

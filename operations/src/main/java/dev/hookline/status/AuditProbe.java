@@ -29,7 +29,7 @@ public final class AuditProbe {
           (SELECT groupArray((greatest(started_at, audited_at), ifNull(since, never))) FROM v_audits WHERE ok AND NOT continuous) AS manual,
           (SELECT max(started_at) FROM v_audits WHERE complete_until IS NOT NULL) AS continued,
           greatest(started_at, audited_at) AS ended,
-          NOT ok AND settled AND accepted + rows + invented > 0
+          NOT ok AND settled AND accepted + rows + invented + table_difference > 0
               AND if(continuous, started_at > continued,
                   NOT arrayExists(later -> later.1 > ended AND later.2 <= ifNull(since, never), manual)) AS failed
       SELECT now64(3) AS now,

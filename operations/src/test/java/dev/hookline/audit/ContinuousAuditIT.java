@@ -448,7 +448,7 @@ class ContinuousAuditIT extends AuditedLog {
     return continuousAudit(client, Optional.empty(), interval, maxRecords);
   }
 
-  private static Status status() {
+  static Status status() {
     URI down = URI.create("http://127.0.0.1:1");
     ClickHouseClient reader = connections(STACK.clickHouse().httpUrl()).clickHouse();
     return new StatusReader(
