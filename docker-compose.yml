@@ -188,7 +188,7 @@ services:
     <<: *job
     image: hookline/taskmanager:local
     command: [taskmanager]
-    mem_limit: 1600m  # heap 320m, direct 160m, RocksDB 512m, metaspace 128m
+    mem_limit: 2300m  # heap up to 1g, direct 160m, RocksDB 512m, metaspace 128m
     # A TaskManager has no fixed port. It is healthy while it has an open connection to port 6123, the JobManager's.
     healthcheck:
       <<: *health

@@ -116,9 +116,6 @@ public record NormalizedEvent(
    *     array as the body.
    */
   public record Payload(byte[] body, byte[] json, ContentType contentType) {
-    /** No body is too large to store. */
-    public static final int MAX_STORED_BYTES = Integer.MAX_VALUE;
-
     /** The maximum size of {@link #json}. Only invalid UTF-8 makes it larger than the body. */
     public static final int MAX_JSON_BYTES = Topics.MAX_RECORD_BYTES;
 

@@ -32,7 +32,6 @@ final class ClickHouseProbe {
       """
       WITH (SELECT received_at FROM internal_events_unmerged ORDER BY received_at DESC LIMIT 1) AS newest
       SELECT count() AS rows, greatest(0, ifNull(dateDiff('second', newest, now64(3)), 0)) AS age,
-        (SELECT count() FROM internal_events_unmerged WHERE payload_size > 1024 * 1024) AS too_large,
         (SELECT count() FROM internal_events_unmerged
           WHERE received_at >= now() - INTERVAL 7 DAY AND event_time_source = 'future') AS future_events,
         (SELECT count() FROM v_rejected_events WHERE state = 'open') AS rejects,
@@ -57,7 +56,6 @@ final class ClickHouseProbe {
   private record Stored(
       long rows,
       long age,
-      long tooLarge,
       long futureEvents,
       long rejects,
       long conflicts,
@@ -144,7 +142,6 @@ final class ClickHouseProbe {
     status.set(Figure.REJECTED, stored.rejects() - stored.conflicts());
     status.set(Figure.CONFLICTS, stored.conflicts());
     status.set(Figure.MISSING, stored.missing());
-    status.set(Figure.TOO_LARGE, stored.tooLarge());
     status.set(Figure.FUTURE_EVENTS, stored.futureEvents());
     status.set(Figure.DISK_FREE_BYTES, stored.diskFree());
     status.set(Figure.DISK_SIZE_BYTES, stored.diskSize());

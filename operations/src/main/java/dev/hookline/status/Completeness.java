@@ -62,7 +62,10 @@ public record Completeness(Level level, String title, String reason, @Nullable S
   private static final String UNFIT =
       "Some values do not fit the type of their column, so they are NULL and sums leave them out: %s. Change the type and run 'hookline migrate', or see docs/read/typed-tables.md#values-that-do-not-fit.";
   private static final String UNREADABLE =
-      ": some payloads could not be read (over 1 MiB, expired, erased, malformed, or with an array of over 10,000 elements), so their rows lack values. The Pipeline page counts them.";
+      ": some payloads could not be read (expired, erased, never stored, malformed, or with an array of over 10,000 elements), so their rows lack values. The Pipeline page counts them.";
+
+  private static final String LOST_VALUES =
+      "Some rows of %s lack values, because a payload has an array of over 10,000 elements, is malformed or was never stored. See docs/read/typed-tables.md#payloads-that-cannot-be-read.";
 
   private static final String UNKNOWN = "Status unknown";
 
@@ -201,10 +204,23 @@ public record Completeness(Level level, String title, String reason, @Nullable S
         .distinct()
         .forEach(problems::add);
     tables(status)
-        .filter(table -> table.missing().hasUnreadablePayloads())
+        .filter(
+            table -> table.missing().hasUnreadablePayloads() && !table.missing().hasLostValues())
         .forEach(table -> problems.add(table.name() + UNREADABLE));
+    lostValues(status).ifPresent(problems::add);
     unfitValues(status).ifPresent(problems::add);
     return problems;
+  }
+
+  private static Optional<String> lostValues(Status status) {
+    List<String> names =
+        tables(status)
+            .filter(table -> table.missing().hasLostValues())
+            .map(TableState::name)
+            .toList();
+    return names.isEmpty()
+        ? Optional.empty()
+        : Optional.of(LOST_VALUES.formatted(String.join(", ", names)));
   }
 
   private static Optional<String> unfitValues(Status status) {
@@ -296,6 +312,10 @@ public record Completeness(Level level, String title, String reason, @Nullable S
           "Kafka lost records before an audit had compared them; v_audits says when, by after_gap."
               + " If ClickHouse or Kafka was restored or replaced, run 'hookline recover'."
               + " Otherwise run 'hookline audit', which accepts the gap if it passes.");
+    }
+    Optional<String> lost = lostValues(status);
+    if (lost.isPresent()) {
+      return warning("A table lacks values", lost.get());
     }
     Optional<String> unfit = unfitValues(status);
     if (unfit.isPresent()) {

@@ -36,7 +36,6 @@ public enum Figure {
   RUNNING_SECONDS,
   SKIPPED_BLOCKS,
   STALLED_PARTITIONS,
-  TOO_LARGE,
   UNAUTHORIZED_SOURCES;
 
   /** Returns the name used in JSON and metrics, such as {@code lag_records}. */

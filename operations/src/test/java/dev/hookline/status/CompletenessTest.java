@@ -106,7 +106,6 @@ class CompletenessTest {
     "AUDIT_LOST, 37, Events are missing",
     "AUDIT_GAP, 1, Some events were never audited",
     "FUTURE_EVENTS, 2, 'Accepted events counted, 2 dated in the future'",
-    "TOO_LARGE, 2, All accepted events counted",
     "REJECTED, 3, 'Accepted events counted, 3 rejected'",
     "CONFLICTS, 1, 'Accepted events counted, 1 conflict'",
     "OUTBOX_EVENTS, 1, Data is behind",
@@ -275,7 +274,7 @@ class CompletenessTest {
 
   @Test
   void unfitValuesAreNotGreenAndHideNoOtherVerdict() {
-    MissingValues missing = new MissingValues(List.of("cents"), true);
+    MissingValues missing = new MissingValues(List.of("cents"), true, false);
     report(
         List.of(
             new TableState("own.orders", "orders", false, TableWatermark.at(1), 1, "", missing)),
@@ -289,6 +288,20 @@ class CompletenessTest {
 
     status.set(Figure.AUDIT_GAP, 1);
     assertThat(Completeness.of(status).title()).isEqualTo("Some events were never audited");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, WARNING", "false, GOOD"})
+  void anUnreadablePayloadIsGreenOnlyIfItWasDeletedOnPurpose(
+      boolean isLost, Completeness.Level level) {
+    MissingValues missing = new MissingValues(List.of(), true, isLost);
+    report(
+        List.of(
+            new TableState("own.orders", "orders", false, TableWatermark.at(1), 1, "", missing)),
+        null);
+
+    assertThat(Completeness.of(status).level()).isEqualTo(level);
+    assertThat(status.problems()).anyMatch(line -> line.contains("own.orders"));
   }
 
   @Test

@@ -12,10 +12,6 @@ import java.util.List;
  */
 public record MissingValues(
     List<String> unfitColumns, boolean hasUnreadablePayloads, boolean hasLostValues) {
-  public MissingValues(List<String> unfitColumns, boolean hasUnreadablePayloads) {
-    this(unfitColumns, hasUnreadablePayloads, false);
-  }
-
   /** No value is known to be missing. */
   public static final MissingValues NONE = new MissingValues(List.of(), false, false);
 }

@@ -2,7 +2,6 @@ package dev.hookline.jobs.rows;
 
 import dev.hookline.contract.ContentType;
 import dev.hookline.jobs.metrics.Contribution;
-import dev.hookline.provider.NormalizedEvent.Payload;
 import dev.hookline.provider.NormalizedEvent.Receipt;
 import dev.hookline.sink.clickhouse.RowWriter;
 import java.util.List;
@@ -51,11 +50,8 @@ public record EncodedEvent(
     writer.encodedRow(row);
   }
 
-  /** Returns the body as received, or an empty array if it was too large to store. */
+  /** Returns the body as received. */
   public byte[] body() {
-    if (bodySize > Payload.MAX_STORED_BYTES) {
-      return new byte[0];
-    }
     return differingBody != null ? differingBody : EventRows.payloadOf(row, (int) bodySize);
   }
 }

@@ -82,8 +82,7 @@ public final class EventEncoder {
   private byte[] eventRow(NormalizedEvent event) {
     try {
       byte[] row = events.encode(event);
-      byte[] payload = event.payload().json();
-      int bytesWithoutPayload = row.length - (payload == null ? 0 : payload.length);
+      int bytesWithoutPayload = row.length - event.payload().json().length;
       if (bytesWithoutPayload > MAX_EVENT_BYTES) {
         throw new InvalidRowException(bytesWithoutPayload, MAX_EVENT_BYTES, event.identity());
       }

@@ -1,5 +1,6 @@
 package dev.hookline.maintenance.backup;
 
+import dev.hookline.clients.clickhouse.PayloadBlocks;
 import static dev.hookline.maintenance.table.MergeTreeTable.quote;
 
 import dev.hookline.clients.HooklineException;
@@ -33,13 +34,10 @@ final class Restore {
   private static final String COMMAND = "restore";
   private static final Pattern VERSION_COLUMN = Pattern.compile("ReplacingMergeTree\\((\\w+)");
 
-  /**
-   * The settings of each {@code INSERT}. Blocks are small, because each row may hold a 1 MiB
-   * payload.
-   */
+  /** The settings of each {@code INSERT}. */
   private static final String INSERT_SETTINGS =
       """
-      SETTINGS max_threads = 1, max_block_size = 1024, min_insert_block_size_bytes = 67108864,
+      SETTINGS max_threads = 1, min_insert_block_size_bytes = 67108864,
           async_insert = 0, insert_deduplicate = 0""";
 
   private record Source(String database, String table, boolean hasRows) {
@@ -243,9 +241,10 @@ final class Restore {
     long added = 0;
     Replicas.createLocalTable(writer, missing, target.name());
     for (String partition : partitions(staged)) {
-      writer.execute(copy.bind("partition", partition));
+      ClickHouseClient copier = copierOf(source, partition);
+      copier.execute(copy.bind("partition", partition));
       added += count(missing);
-      publish(target);
+      publish(target, copier);
       execute("TRUNCATE TABLE %s SETTINGS max_table_size_to_drop = 0".formatted(missing));
     }
     return added;
@@ -261,7 +260,15 @@ final class Restore {
             version.lookingAt() ? version.group(1) : "0");
   }
 
-  private void publish(MergeTreeTable target) {
+  /** Returns a client that copies the staged rows of a partition in blocks of a bounded size. */
+  private ClickHouseClient copierOf(MergeTreeTable source, String partition) {
+    Sql rows = Sql.of(staged + " WHERE _partition_id = {partition:String}").bind("partition", partition);
+    return source.hasPayloads()
+        ? PayloadBlocks.limit(writer, rows)
+        : writer.plusSetting("max_block_size", Integer.toString(PayloadBlocks.MAX_ROWS));
+  }
+
+  private void publish(MergeTreeTable target, ClickHouseClient copier) {
     if (target.feedsViews()) {
       // Attaches the parts, because an INSERT would fire the materialized views, whose target
       // tables are restored from the backup too.
@@ -273,9 +280,9 @@ final class Restore {
     } else {
       // Inserts the rows, because attached rows would keep their old _block_number, by which the
       // worker finds new rows.
-      execute(
+      copier.execute(Sql.of(
           "INSERT INTO %s SELECT * FROM %s %s"
-              .formatted(target.quoted(), missing, INSERT_SETTINGS));
+              .formatted(target.quoted(), missing, INSERT_SETTINGS)));
     }
   }
 

@@ -70,8 +70,7 @@ final class ReplayRecordFactory {
     if (RESTORABLE.stream().noneMatch(row::has)
         || !ContentHash.of(body).equals(row.contentHash())) {
       throw new NotReplayableException(
-          "Kafka no longer has the record, and the table has no exact copy"
-              + " (it keeps bodies up to 1 MiB); drop it");
+          "Kafka no longer has the record, and the table has no exact copy; drop it");
     }
     // The row lacks a custom event's time, which is part of the sorting key. With a different time,
     // a late redelivery would count as another event.
