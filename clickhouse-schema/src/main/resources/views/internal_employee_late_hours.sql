@@ -1,5 +1,4 @@
 -- The late events, added up from normalized_events: the job does not change an hour that is over.
--- It does not read v_events, through which a filter on the hour would not reach the index by_hour.
 CREATE VIEW ${database}.internal_employee_late_hours DEFINER = hookline_auditor SQL SECURITY DEFINER AS
 -- v_events.sql explains this line.
 WITH rowNumberInBlock() AS no_predicate_rewrite

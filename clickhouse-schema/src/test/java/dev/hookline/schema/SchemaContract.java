@@ -93,7 +93,7 @@ public abstract class SchemaContract {
         .containsExactly("0 268435456", "10000 268435456");
   }
 
-  /** Such an index loses rows: see docs/read/views.md#filters-on-a-time. */
+  /** Such an index loses rows: see views/v_events.sql. */
   @Test
   void noMinmaxIndexIsOnADateTime64Column() {
     String indexes =

@@ -160,7 +160,7 @@ public final class HourComparison {
 
   private static Sql settledEvents() {
     return file("event_hours")
-        .with("events", "normalized_events FINAL WHERE true") // v_events would hide the index
+        .with("events", "normalized_events FINAL WHERE true")
         .with("blocks", SETTLED_BLOCKS);
   }
 

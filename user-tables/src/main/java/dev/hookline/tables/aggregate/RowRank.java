@@ -64,7 +64,7 @@ final class RowRank {
   private static final String IS_UNDONE =
       "if(${has_own_time}, ${time_and_receipt} < _restore_time, ${receipt} < _restore_receipt)";
 
-  /** A strict bound must be a DateTime64: see docs/read/views.md#filters-on-a-time. */
+  /** A strict bound must be a DateTime64: see views/v_events.sql. */
   private static final String IN_CHUNK =
       """
       event_time >= toDateTime64({first:UInt32}, 3) AND event_time < toDateTime64({last:UInt32} + 60, 3)

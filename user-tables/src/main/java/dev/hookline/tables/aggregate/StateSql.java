@@ -269,7 +269,7 @@ final class StateSql implements AggregateSql {
         : "_rank";
   }
 
-  /** Hides the sorting key if it would lose rows: see docs/read/views.md#filters-on-a-time. */
+  /** Hides the sorting key if it would lose rows: see views/v_events.sql. */
   private static String keyValue(TypedColumn column) {
     String value = "toNullable(_state." + column.storedName() + ")";
     return column.type().startsWith("DateTime64") ? "identity(" + value + ")" : value;

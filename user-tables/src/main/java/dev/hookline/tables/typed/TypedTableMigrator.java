@@ -43,19 +43,23 @@ public final class TypedTableMigrator {
       enable_block_number_column = 1, min_free_disk_bytes_to_perform_insert = 268435456,
       merge_selector_enable_heuristic_to_remove_small_parts_at_right = 0""";
 
-  /**
-   * A minmax index on the column itself would lose rows: see docs/read/views.md#filters-on-a-time.
-   */
-  private static final String TIME_INDEX =
-      "%s (toUnixTimestamp64Milli(%s), toDate(%<s)) TYPE minmax GRANULARITY 1";
+  /** The indexes on times are those of normalized_events, whose migrations explain them. */
+  private static final String BY_RECEIPT =
+      "by_receipt (toUnixTimestamp64Milli(received_at), toDate(received_at)) TYPE minmax GRANULARITY 1";
 
-  private static final String BY_RECEIPT = TIME_INDEX.formatted("by_receipt", "received_at");
-  private static final String BY_TIME = TIME_INDEX.formatted("by_time", "event_time");
+  private static final String BY_PERIOD =
+      """
+      by_period (
+          toUnixTimestamp64Milli(event_time), toDate(event_time), toYYYYMM(event_time), toYYYYMMDD(event_time),
+          toStartOfHour(event_time), toStartOfDay(event_time), toStartOfWeek(event_time), toMonday(event_time),
+          toStartOfMonth(event_time), toStartOfQuarter(event_time), toStartOfYear(event_time),
+          dateTrunc('day', event_time), dateTrunc('week', event_time), dateTrunc('month', event_time)
+      ) TYPE minmax GRANULARITY 1""";
 
   private static final String REPLACE_TIME_INDEXES =
       """
-      ALTER TABLE %s DROP INDEX IF EXISTS by_received_at, DROP INDEX IF EXISTS by_event_time,
-          ADD INDEX IF NOT EXISTS %s, ADD INDEX IF NOT EXISTS %s, MATERIALIZE INDEX by_receipt, MATERIALIZE INDEX by_time""";
+      ALTER TABLE %s DROP INDEX IF EXISTS by_received_at, DROP INDEX IF EXISTS by_event_time, DROP INDEX IF EXISTS by_time,
+          ADD INDEX IF NOT EXISTS %s, ADD INDEX IF NOT EXISTS %s, MATERIALIZE INDEX by_receipt, MATERIALIZE INDEX by_period""";
 
   /** ClickHouse can extend a sorting key only by a column that the same statement adds. */
   private static final String ADD_OTHER_SOURCE =
@@ -106,9 +110,10 @@ public final class TypedTableMigrator {
       if (!columns.containsAll(TypedRowWriter.LATER_COLUMNS) || !columns.contains("unfit")) {
         execute(ADD_LATER_COLUMNS.formatted(stored(old)));
       }
-      if (!definition(old).contains("INDEX by_time ")) {
-        execute(REPLACE_TIME_INDEXES.formatted(stored(old), BY_RECEIPT, BY_TIME));
+      if (!definition(old).contains("INDEX by_period ")) {
+        execute(REPLACE_TIME_INDEXES.formatted(stored(old), BY_RECEIPT, BY_PERIOD));
       }
+      views.upgrade(old);
     }
   }
 
@@ -210,7 +215,7 @@ public final class TypedTableMigrator {
             stored(table),
             declarations("", table),
             BY_RECEIPT,
-            BY_TIME,
+            BY_PERIOD,
             TableSync.settingsClause(client, SETTINGS),
             Literals.of(TypedTables.comment(table))));
   }

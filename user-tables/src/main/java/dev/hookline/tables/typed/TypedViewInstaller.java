@@ -82,6 +82,16 @@ public final class TypedViewInstaller {
             Literals.of(comment(table, file))));
   }
 
+  /** Replaces a view that an earlier release has created for the same definition. */
+  void upgrade(TypedTable table) {
+    String query =
+        "SELECT as_select FROM system.tables WHERE database = currentDatabase() || '_own' AND name = {name:String}";
+    if (client.strings(Sql.of(query).bind("name", table.name())).stream()
+        .anyMatch(select -> !select.contains(TypedViews.IGNORED_INDEXES))) {
+      file(table).filter(file -> isInstalled(table, file)).ifPresent(file -> install(table, file));
+    }
+  }
+
   /** Drops the table's view, but no other table that has taken its name. */
   void drop(TypedTable table) {
     if (file(table).isPresent()) {

@@ -323,7 +323,7 @@ class RollupIT {
               shop.run(
                   "SELECT count() FROM "
                       + view
-                      + " WHERE toDate(event_time) = '2024-06-15' SETTINGS max_rows_to_read = 100, use_skip_indexes = 0"))
+                      + " WHERE toDate(event_time) = '2024-06-15' SETTINGS max_rows_to_read = 100, use_skip_indexes_on_data_read = 0"))
           .containsExactly("3");
     }
   }
