@@ -41,7 +41,7 @@ final class TypedRowWriter {
   /** A payload may be one long array, whose elements are converted one by one. */
   private static final int COLUMNS_PER_ARRAY = 30;
 
-  /** A batch takes a few seconds at most, and has at most 13 MB of payloads. */
+  /** A batch takes a few seconds, and has at most 13 MB of payloads besides its first one. */
   private static final long BATCH_COST = 500_000_000;
 
   /** Less than the minute for which an erasure waits for running inserts. */
@@ -91,7 +91,8 @@ final class TypedRowWriter {
       JOIN (
           SELECT sipHash128(${row_key}, received_at) AS row,
               argMax(sipHash64(toString(tuple(event_time, ${columns}))), (version, _block_number)) AS stored
-          FROM ${table} WHERE ${page} AND bitShiftRight(version, 64) >= {revision:UInt64} GROUP BY row) AS stored_rows
+          FROM ${table} PREWHERE ${page} AND ${key} BETWEEN {first_key:String} AND {last_key:String}
+          WHERE bitShiftRight(version, 64) >= {revision:UInt64} GROUP BY row) AS stored_rows
       USING (row) WHERE expected != stored""";
 
   private static final String REPLACED_ROWS =
@@ -253,7 +254,7 @@ final class TypedRowWriter {
         forBatch(INSERT, batch)
             .with("unfit", hasUnfit ? unfit.toString() : "")
             .with("columns", names.toString())
-            .with("readable", PayloadSql.isReadable(columns))
+            .with("readable", PayloadSql.isReadable(table.shownColumns()))
             .with("values", values.toString())
             .with("texts", texts.toString());
     writer.withTimeout(INSERT_TIMEOUT).execute(insert);
