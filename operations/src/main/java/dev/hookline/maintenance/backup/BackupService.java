@@ -121,17 +121,17 @@ public final class BackupService {
           "%s has no complete backup '%s'; see 'hookline backup list'".formatted(location(), name));
     } else if (histories.size() > 1) {
       throw HooklineException.error(
-          "'%s' is ambiguous, because %s has the backups of several databases, such as a lost one and its replacement, or two installations. Name the one that you mean:%s"
+          "'%s' is ambiguous, because %s has the backups of several databases, such as a lost one and its replacement, or two installations. Run %s"
               .formatted(
                   LATEST,
                   location(),
-                  histories.stream().map(this::describe).collect(Collectors.joining())));
+                  histories.stream().map(this::describe).collect(Collectors.joining(", or "))));
     }
     return histories.get(0).newest();
   }
 
   private String describe(BackupHistory history) {
-    return "\n  hookline recover --backup %s    (%s since %s, which this database %s)"
+    return "'hookline recover --backup %s' (%s since %s, which this database %s)"
         .formatted(
             history.newest().name(),
             Numbers.count(history.backups().size(), "backup"),

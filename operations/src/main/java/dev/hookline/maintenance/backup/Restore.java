@@ -1,10 +1,10 @@
 package dev.hookline.maintenance.backup;
 
-import dev.hookline.clients.clickhouse.PayloadBlocks;
 import static dev.hookline.maintenance.table.MergeTreeTable.quote;
 
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.PayloadBlocks;
 import dev.hookline.clients.clickhouse.Replicas;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.maintenance.table.MergeTreeTable;
@@ -262,7 +262,8 @@ final class Restore {
 
   /** Returns a client that copies the staged rows of a partition in blocks of a bounded size. */
   private ClickHouseClient copierOf(MergeTreeTable source, String partition) {
-    Sql rows = Sql.of(staged + " WHERE _partition_id = {partition:String}").bind("partition", partition);
+    Sql rows =
+        Sql.of(staged + " WHERE _partition_id = {partition:String}").bind("partition", partition);
     return source.hasPayloads()
         ? PayloadBlocks.limit(writer, rows)
         : writer.plusSetting("max_block_size", Integer.toString(PayloadBlocks.MAX_ROWS));
@@ -280,9 +281,10 @@ final class Restore {
     } else {
       // Inserts the rows, because attached rows would keep their old _block_number, by which the
       // worker finds new rows.
-      copier.execute(Sql.of(
-          "INSERT INTO %s SELECT * FROM %s %s"
-              .formatted(target.quoted(), missing, INSERT_SETTINGS)));
+      copier.execute(
+          Sql.of(
+              "INSERT INTO %s SELECT * FROM %s %s"
+                  .formatted(target.quoted(), missing, INSERT_SETTINGS)));
     }
   }
 
