@@ -390,7 +390,7 @@ class BackupIT {
 
     assertThatThrownBy(() -> backups.find(BackupService.LATEST))
         .hasMessageMatching(
-            "(?s).*recover --backup %s .*already has.*recover --backup %s .*lacks.*"
+            "(?s).*recover --backup %s'.*already has.*recover --backup %s'.*lacks.*"
                 .formatted(ofNewDatabase.name(), real.name()));
     startANewDatabase();
     assertThatThrownBy(() -> backups.find(BackupService.LATEST))
