@@ -126,11 +126,11 @@ class DropDuplicatesTest {
   }
 
   @Test
-  void anOversizedConflictKeepsItsOffsetAndSize() throws Exception {
+  void aLargeConflictKeepsItsOffsetAndBody() throws Exception {
     TestEvent large = event("a").body("x".repeat(2_000_000)).offset(7);
     send(event("a"), large);
     Reject reject = rejects().get(0);
-    assertThat(reject.wire().value()).isEmpty();
+    assertThat(reject.wire().value().length).isEqualTo(2_000_000);
     assertThat(reject.size()).isEqualTo(2_000_000);
     assertThat(reject.origin()).isEqualTo("webhook-events/1/7");
   }

@@ -19,6 +19,7 @@ import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.testsupport.junit.ServersExtension;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CancellationException;
@@ -35,6 +36,8 @@ class RebuildIT {
 
   /** A job that has caught up and receives nothing more. */
   private static final CatchUp.Wait IDLE_JOB = () -> {};
+
+  private static final Map<String, Object> NO_PAYLOAD = Collections.singletonMap("payload", null);
 
   @RegisterExtension
   static final ServersExtension STACK = ServersExtension.with(ServerType.CLICKHOUSE);
@@ -60,7 +63,7 @@ class RebuildIT {
     rows.add(event("runner-up", 2, 5));
     rows.add(event("former-winner", 2, 0)).addObjects(event("former-winner", 2, 50).objects());
     rows.add(event("content", 3, 0)).addObjects(event("content", 9, 0).objects());
-    rows.add(event("small", 4, 0)).add(event("large", 4, 1, 1 << 20));
+    rows.add(event("small", 4, 0)).add(event("large", 4, 1), NO_PAYLOAD);
     rows.add(event("missing", 5, 0));
     rows.add(event("unreadable", 6, 0), Map.of("payload", "["));
     rows.flush();
@@ -112,7 +115,7 @@ class RebuildIT {
         () -> {
           new EventLoader(writer)
               .add(event("live", 1, 10))
-              .add(event("new", 7, 0, 1 << 20))
+              .add(event("new", 7, 0), NO_PAYLOAD)
               .addObjects(inFlight.objects())
               .flush();
           merge();
@@ -205,16 +208,12 @@ class RebuildIT {
   }
 
   private static NormalizedEvent event(String id, int number, int minute) {
-    return event(id, number, minute, 0);
-  }
-
-  private static NormalizedEvent event(String id, int number, int minute, int padding) {
     String body =
         """
-        {"action": "edited", "repository": {"id": 7, "full_name": "acme/shop"}, "padding": "%1$s",
-         "pull_request": {"id": %2$d, "number": %2$d, "title": "%3$s", "state": "open",
-           "created_at": "%4$s", "updated_at": "%5$s"}}"""
-            .formatted("x".repeat(padding), number, id, NOON, NOON.plusSeconds(60L * minute));
+        {"action": "edited", "repository": {"id": 7, "full_name": "acme/shop"},
+         "pull_request": {"id": %1$d, "number": %1$d, "title": "%2$s", "state": "open",
+           "created_at": "%3$s", "updated_at": "%4$s"}}"""
+            .formatted(number, id, NOON, NOON.plusSeconds(60L * minute));
     return Bodies.normalize(
         new EventIdentity("acme", "github", id), "pull_request", body.getBytes(UTF_8), NOON);
   }
