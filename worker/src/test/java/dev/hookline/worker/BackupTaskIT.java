@@ -2,6 +2,7 @@ package dev.hookline.worker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import dev.hookline.testsupport.junit.ServersExtension;
@@ -32,14 +33,20 @@ class BackupTaskIT {
     for (String name : new String[] {"20200101T000000.000Z", recent}) {
       Files.writeString(Files.createDirectories(chain.resolve(name)).resolve(".backup"), "index");
     }
+    MigratedDatabase database = MigratedDatabase.empty(clickHouse);
+    database.run("INSERT INTO started_backups VALUES ('" + recent + "')");
     String settings =
         """
         kafka: {bootstrapServers: "127.0.0.1:1"}
         flink: http://127.0.0.1:1
-        clickhouse: {url: "%s", database: system, analystPassword: unused, writerPassword: "%s"}
+        clickhouse: {url: "%s", database: %s, analystPassword: unused, writerPassword: "%s"}
         backup: {to: "%s", interval: 1d}
         """
-            .formatted(clickHouse.httpUrl(), clickHouse.writerPassword(), folder);
+            .formatted(
+                clickHouse.httpUrl(),
+                database.writer().database(),
+                clickHouse.writerPassword(),
+                folder);
     Path file = Files.writeString(directory.resolve("worker.yaml"), settings);
     BackupTask task = BackupTask.of(WorkerConfig.load(file, Map.of())).orElseThrow();
 
