@@ -11,8 +11,8 @@ import dev.hookline.tables.typed.PreviousValues;
  * state. The final state is therefore the one that is reached more often than it is left, whatever
  * the order of arrival. A state consists of the fields that some update of the tie has changed,
  * because senders change other fields, such as signed URLs, without saying so. If an update is
- * missing or an old value is redacted, several states look final, and the one with the most final
- * values wins.
+ * missing or an old value is redacted, several states look final. The later type then wins, and
+ * within a type the state with the most final values.
  *
  * <p>Any other event takes part only if its whole object is what an update has replaced. A
  * cancellation that resets a field would otherwise seem to precede the update of that field.
@@ -28,14 +28,15 @@ final class ChangeOrder {
   private static final String ORDERED_ROWS =
       """
       SELECT *, bitShiftLeft(toUInt128(_tie), 60) + bitShiftLeft(_tie_size, 30)
-          + row_number() OVER (PARTITION BY ${tie} ORDER BY _may_be_last, ${otherwise}) AS _order
+          + row_number() OVER (PARTITION BY ${tie} ORDER BY _may_be_last, ${type_position}, _is_likely_last, ${otherwise}) AS _order
       FROM (
-          SELECT *, NOT (_is_update OR _is_creation OR _is_replaced)
-              OR _progress - _is_creation >= maxIf(_progress, _is_update) OVER (PARTITION BY ${tie}) AS _may_be_last
+          SELECT *, NOT (_is_update OR _is_creation OR _is_replaced) AS _is_unrelated,
+              _is_unrelated OR _is_final - _is_creation >= maxIf(_is_final, _is_update) OVER (PARTITION BY ${tie}) AS _may_be_last,
+              _is_unrelated OR _final_values - _is_creation >= maxIf(_final_values, _is_update) OVER (PARTITION BY ${tie}) AS _is_likely_last
           FROM (
               SELECT * EXCEPT (_after, _before, _balance, _replaced), has(_replaced, cityHash64(_after[1], _rest)) AS _is_replaced,
-                  has(arrayFilter((value, n) -> n > 0, _balance.1, _balance.2) AS _final, _after[1]) * 1000000
-                      + length(arrayIntersect(_final, _after)) AS _progress
+                  has(arrayFilter((value, n) -> n > 0, _balance.1, _balance.2) AS _final, _after[1]) AS _is_final,
+                  length(arrayIntersect(_final, _after)) AS _final_values
               FROM (${balances})))""";
 
   private static final String BALANCES =
@@ -68,7 +69,8 @@ final class ChangeOrder {
    *
    * @param rows must have all rows of each tie
    * @param tie the columns that are equal within a tie
-   * @param otherwise the order of the rows that the payloads do not tell apart
+   * @param otherwise the order of the rows that neither the payloads nor the types tell apart
+   * @return a query in which the caller fills in {@code type_position}
    */
   static Sql of(Sql rows, String tie, String otherwise) {
     return Sql.of(ORDERED_ROWS)

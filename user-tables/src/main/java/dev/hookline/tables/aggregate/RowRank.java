@@ -298,7 +298,7 @@ final class RowRank {
     return ChangeOrder.of(
         Sql.of(ROWS).with("order", first + " AS _tie"),
         String.join(", ", tie),
-        "${type_position}, ${receipt}, " + id());
+        "${receipt}, " + id());
   }
 
   /** Maps the times from 1900 to 2100 to positive numbers of 45 bits, with future times lowest. */

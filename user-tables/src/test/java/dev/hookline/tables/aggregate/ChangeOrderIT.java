@@ -148,14 +148,16 @@ class ChangeOrderIT {
         event("back", 1, "updated | 'status': 'b' | 'status': 'a'"),
         event("ended", 1, "deleted | 'status': 'canceled', 'ends': false |"),
         event("ended", 0, "updated | 'status': 'active', 'ends': true | 'ends': false"),
+        event("gap", 1, "paused | 'status': 'c', 'x': 3, 'y': 3 | 'status': 'b'"),
+        event("gap", 0, "updated | 'status': 'a', 'x': 2, 'y': 2 | 'x': 1, 'y': 1"),
         event("resumed", 2, "resumed | 'status': 'a' |"),
         event("resumed", 1, "updated | 'status': 'a' | 'status': 'b'"),
         event("resumed", 0, "updated | 'status': 'b' | 'status': 'a'"));
     shop.catchUp(updater);
-    assertThat(shop.current("id, step")).containsExactly("back 1", "ended 1", "resumed 2");
+    assertThat(shop.current("id, step")).containsExactly("back 1", "ended 1", "gap 1", "resumed 2");
 
     follow(FILE + TYPES + "deletedBy: [s.deleted]");
-    assertThat(shop.current("id")).containsExactly("back", "resumed");
+    assertThat(shop.current("id")).containsExactly("back", "gap", "resumed");
   }
 
   @Test
