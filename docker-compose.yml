@@ -308,7 +308,7 @@ services:
     logging: *logging
     environment:
       CLUSTER_ID: aG9va2xpbmUtY29tcG9zZQ
-      KAFKA_HEAP_OPTS: "-Xms256m -Xmx256m"
+      KAFKA_HEAP_OPTS: "-Xms256m -Xmx256m -Djdk.nio.maxCachedBufferSize=1048576"
       KAFKA_PROCESS_ROLES: broker,controller
       KAFKA_NODE_ID: "1"
       KAFKA_CONTROLLER_QUORUM_VOTERS: "1@127.0.0.1:9093"

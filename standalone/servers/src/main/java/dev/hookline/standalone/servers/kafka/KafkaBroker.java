@@ -89,7 +89,12 @@ public final class KafkaBroker extends ProcessService {
   protected ChildProcess launch() {
     formatIfNew();
     return jvm.start(
-        List.of("-Xms" + heapMib + "m", "-Xmx" + heapMib + "m"),
+        // Otherwise each thread would keep direct buffers of the size of the largest records, which
+        // together exceed the JVM's limit.
+        List.of(
+            "-Xms" + heapMib + "m",
+            "-Xmx" + heapMib + "m",
+            "-Djdk.nio.maxCachedBufferSize=1048576"),
         "kafka.Kafka",
         List.of(config.toString()),
         Map.of());
