@@ -7,6 +7,7 @@ import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.PayloadBlocks;
 import dev.hookline.clients.clickhouse.Replicas;
 import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.clients.clickhouse.TableSync;
 import dev.hookline.maintenance.table.MergeTreeTable;
 import dev.hookline.maintenance.table.MergeTreeTable.Column;
 import dev.hookline.maintenance.table.StagingTables;
@@ -81,6 +82,7 @@ final class Restore {
       stage(source);
       if (target == null) {
         added += count(staged);
+        TableSync.adopt(writer, staged);
         // The forced merge rewrites each part and syncs it to disk, which RESTORE does not do.
         execute("OPTIMIZE TABLE %s FINAL SETTINGS optimize_throw_if_noop = 1".formatted(staged));
         execute(

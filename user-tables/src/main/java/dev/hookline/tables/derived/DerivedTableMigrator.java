@@ -7,6 +7,7 @@ import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.ClickHouseException;
 import dev.hookline.clients.clickhouse.Literals;
 import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.clients.clickhouse.TableSync;
 import dev.hookline.config.Durations;
 import dev.hookline.contract.ContentHash;
 import dev.hookline.tables.TableFolder;
@@ -165,9 +166,10 @@ public final class DerivedTableMigrator {
         !withoutTypedTables.contains(database) && !select.matches("(?s).*\\bmerge\\(.*"),
         "it must not read a derived table, or use merge(); read the views, a typed table or a rollup");
     return """
-        REFRESH EVERY %d SECOND ENGINE = MergeTree ORDER BY tuple()
+        REFRESH EVERY %d SECOND ENGINE = MergeTree ORDER BY tuple()%s
         DEFINER = hookline_tables SQL SECURITY DEFINER AS (%s)"""
-        .formatted(Durations.parse(every.group(1)).toSeconds(), select);
+        .formatted(
+            Durations.parse(every.group(1)).toSeconds(), TableSync.settingsClause(client), select);
   }
 
   private void install(String name, String definition, boolean replace) {
