@@ -11,6 +11,7 @@ import dev.hookline.standalone.servers.kafka.KafkaCluster;
 import dev.hookline.testsupport.docs.Checkout;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -26,8 +27,11 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -46,11 +50,17 @@ class TopicSetupClusterIT {
 
   @BeforeAll
   static void start() throws Exception {
-    String policies =
-        "create.topic.policy.class.name=%1$s\nalter.config.policy.class.name=%1$s"
+    String overrides =
+        """
+        create.topic.policy.class.name=%1$s
+        alter.config.policy.class.name=%1$s
+        log.initial.task.delay.ms=0
+        log.retention.check.interval.ms=500
+        log.segment.delete.delay.ms=0"""
             .formatted(ManagedKafkaPolicy.class.getName());
     cluster =
-        KafkaCluster.start(libWithPolicy(), new DataDirectory(directory.resolve("data")), policies);
+        KafkaCluster.start(
+            libWithPolicy(), new DataDirectory(directory.resolve("data")), overrides);
     admin = Admin.create(Map.of("bootstrap.servers", cluster.endpoint()));
     awaitBrokers(admin, 3);
   }
@@ -134,6 +144,39 @@ class TopicSetupClusterIT {
     assertThat(setting(admin, kafka.topic(), "flush.messages")).isEqualTo("1");
     assertThat(setting(admin, kafka.topic(), "message.timestamp.before.max.ms"))
         .isEqualTo("" + Topics.TIMESTAMP_BEFORE_MAX_MS);
+  }
+
+  @Test
+  void theDeletedRecordsOfAnIdlePartitionLeaveEveryDisk() throws Exception {
+    KafkaConfig kafka = withPrefix("idle");
+    NewTopic topic =
+        new NewTopic(kafka.topic(), 1, (short) 3)
+            .configs(Map.of("retention.ms", "-1", "segment.ms", "" + Topics.SEGMENT_MS));
+    admin.createTopics(List.of(topic)).all().get(60, TimeUnit.SECONDS);
+    long lastWeek = System.currentTimeMillis() - Topics.RETENTION_MS;
+    try (var producer =
+        new KafkaProducer<>(kafka.access(), new StringSerializer(), new StringSerializer())) {
+      producer.send(new ProducerRecord<>(kafka.topic(), 0, lastWeek, "key", "personal")).get();
+    }
+    await().atMost(TIMEOUT).ignoreExceptions().until(() -> filesWith("personal") == 3);
+
+    try (WebhookLog log = new WebhookLog(kafka);
+        RecordDeleter deleter = new RecordDeleter(kafka, log)) {
+      deleter.deleteBefore(log.now(), Map.of(0, 1L));
+    }
+
+    await().atMost(TIMEOUT).ignoreExceptions().until(() -> filesWith("personal") == 0);
+  }
+
+  private static int filesWith(String text) throws IOException {
+    int count = 0;
+    try (Stream<Path> files = Files.walk(directory.resolve("data"))) {
+      for (Path file :
+          files.filter(path -> path.toString().matches(".*/idle\\..*\\.log.*")).toList()) {
+        count += Files.readString(file, StandardCharsets.ISO_8859_1).contains(text) ? 1 : 0;
+      }
+    }
+    return count;
   }
 
   /** Creates an events topic whose two partitions have these numbers of replicas. */
