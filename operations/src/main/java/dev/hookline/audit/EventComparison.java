@@ -49,9 +49,6 @@ final class EventComparison {
   /** An identity without a row can count twice if this many others lie between its records. */
   static final int MAX_SOUGHT = 50_000;
 
-  /** Rows that were written before the upgrade to 0.8.0 lack the payload of a larger body. */
-  private static final int ALWAYS_STORED_BYTES = 1 << 20;
-
   private static final byte[] JSON = ContentType.JSON.wireName().getBytes(UTF_8);
 
   /** Otherwise the server would buffer a large result in a temporary file. */
@@ -219,10 +216,8 @@ final class EventComparison {
   /** The payload is the record's JSON, form-decoded if necessary, with U+FFFD for invalid UTF-8. */
   private static boolean hasPayload(ConsumerRecord<byte[], byte[]> record, long payload) {
     byte[] body = record.value();
-    if (payload == StoredSlice.NO_PAYLOAD) {
-      return body == null || body.length > ALWAYS_STORED_BYTES;
-    } else if (body == null) {
-      return false;
+    if (body == null) {
+      return payload == StoredSlice.NO_PAYLOAD;
     }
     if (Arrays.equals(header(record, Headers.CONTENT_TYPE), JSON) && payload == checksum(body)) {
       return true;

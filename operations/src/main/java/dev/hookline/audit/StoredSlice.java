@@ -20,18 +20,28 @@ final class StoredSlice {
   /** The SQL for the hash of a row's identity, which equals the hash of its record's key. */
   static final String IDENTITY = "xxHash64(concat(org, ':', source, ':', event_id))";
 
-  /** The checksum of a payload that was erased or has expired, so that any body matches it. */
+  /** The checksum of a payload that is known to be missing or changed, so any body matches it. */
   static final long ANY_PAYLOAD = -1;
 
-  /** The checksum of a payload that was never stored. */
+  /** The checksum of a payload that is missing without a reason. */
   static final long NO_PAYLOAD = -2;
+
+  /**
+   * Matches the rows that a job before 0.8.0 may have written without their payload. That job can
+   * still run after the migration, so a database that was upgraded gets up to a day more.
+   */
+  private static final String PREDATES_LARGE_PAYLOADS =
+      """
+      payload_size > 1048576 AND received_at < (
+          SELECT addSeconds(minIf(applied_at, name = 'large_payloads') AS at, least(86400, dateDiff('second', min(applied_at), at)))
+          FROM schema_migrations)""";
 
   private static final String ROWS =
       """
       SELECT toInt64(kafka_partition), kafka_offset, %s, toInt64(CRC32(content_hash)),
-          if(erased, %d, ifNull(toInt64(CRC32(payload)), if(payload_expired, %<d, %d))), late = 1
+          if(erased, %d, ifNull(toInt64(CRC32(payload)), if(payload_expired OR %s, %d, %d))), late = 1
       FROM normalized_events WHERE ${in_range}"""
-          .formatted(IDENTITY, ANY_PAYLOAD, NO_PAYLOAD);
+          .formatted(IDENTITY, ANY_PAYLOAD, PREDATES_LARGE_PAYLOADS, ANY_PAYLOAD, NO_PAYLOAD);
 
   private static final String REJECTS =
       """

@@ -149,9 +149,19 @@ class EventComparisonIT extends AuditedLog {
     byte[] body = "x".repeat((1 << 20) + 1).getBytes(UTF_8);
     append(List.of(kafkaRecord(0, "large", body)));
     String insert =
-        "INSERT INTO normalized_events (org, source, event_id, kafka_offset, content_hash, payload) SELECT 'acme', 'github', 'large', %d, '%s', %s";
+        """
+        INSERT INTO normalized_events (org, source, event_id, kafka_offset, content_hash, payload_size, payload, received_at)
+        SELECT 'acme', 'github', 'large', %d, '%s', 1048577, %s""";
     String start = "repeat(repeat('x', 1024), 1024)";
-    Map.of("NULL", 0L, start + " || 'x'", 0L, start + " || 'y'", 1L)
+    Map.of(
+            "NULL, yesterday()",
+            0L,
+            "NULL, today() + 2",
+            1L,
+            start + " || 'x', now()",
+            0L,
+            start + " || 'y', yesterday()",
+            1L)
         .forEach(
             (payload, mismatches) -> {
               run("TRUNCATE TABLE normalized_events");
