@@ -1,6 +1,5 @@
 package dev.hookline.console;
 
-
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hookline.application.Application;
 import dev.hookline.application.ApplicationPages;

@@ -115,6 +115,7 @@ public final class WebhookSource
   }
 
   @Override
+  @SuppressWarnings("try") // the reader's inherited close() is declared to throw Exception
   public SourceReader<KafkaRecord, KafkaPartitionSplit> createReader(SourceReaderContext context) {
     KafkaSourceReaderMetrics metrics = new KafkaSourceReaderMetrics(context.metricGroup());
     FutureCompletingBlockingQueue<RecordsWithSplitIds<ConsumerRecord<byte[], byte[]>>> queue =

@@ -118,6 +118,9 @@ public record DraftScope(
                         .orElseGet(() -> EventTypeGrouper.mayDelete(type, idPath)))
             .toList();
     if (deletions.isEmpty()) {
+      if (shipped.isPresent() && shipped.get().deletedBy().isEmpty()) {
+        return "# There is no deletedBy, because the object still exists after each of its events.";
+      }
       List<String> suspects =
           types.stream()
               .filter(type -> known.isEmpty() && EventTypeGrouper.isDeletion(type))

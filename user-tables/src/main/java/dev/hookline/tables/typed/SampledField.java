@@ -91,11 +91,17 @@ final class SampledField {
   /** Returns whether it grows with each change of its object. */
   boolean isVersion() {
     return !ValueKind.columnType(kinds).equals("String")
-        && key().matches("(date_|last_)?(updated|modified)(_at|_gmt)?|revision");
+        && key().matches("(date_|last_)?(updated|modified)(_at)?(_gmt|_utc)?|revision");
   }
 
+  /** Returns whether its name says that it is a time in UTC. */
+  boolean isUtc() {
+    return key().matches(".*_(gmt|utc)");
+  }
+
+  /** Returns whether it becomes a time column whose zone is unknown. */
   boolean lacksOffset() {
-    return lacksOffset;
+    return lacksOffset && !isUtc() && ValueKind.columnType(kinds).startsWith("DateTime");
   }
 
   /** Returns whether it is a text that people group or join by, and that names no person. */

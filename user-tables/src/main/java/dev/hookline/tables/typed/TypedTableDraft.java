@@ -233,7 +233,8 @@ public final class TypedTableDraft {
             .filter(field -> !omissions.containsKey(field) && field.path.startsWith(parentOf(id)))
             .filter(field -> !field.isArray() && field.keys.size() == id.keys.size())
             .filter(SampledField::isVersion)
-            .findFirst()
+            // A local time goes back when daylight saving time ends.
+            .min(Comparator.comparing(SampledField::lacksOffset))
             .map(names::get)
             .orElse("");
     return stateRule(List.of(nameOf(id)), version) + "\n" + scope.deletionsToYaml(id.keys);

@@ -204,6 +204,27 @@ class TypedTableDraftIT {
   }
 
   @Test
+  void theVersionIsTheTimeInUtcBecauseALocalTimeCanGoBack() throws IOException {
+    String order =
+        """
+        {"id": 7, "status": "%s", "date_modified": "2026-10-25T%s:00", "date_modified_gmt": "2026-10-25T%s:00"}""";
+    String source = "custom-woocommerce";
+    shop.store(source, "order.updated", "e1", 0, 0, order.formatted("paid", "02:50", "00:50"));
+    shop.store(source, "order.updated", "e2", 1, 1, order.formatted("sent", "02:10", "01:10"));
+
+    assertThat(applyDraft(source)).containsOnlyOnce("add timeZone");
+    assertThat(shop.current("status")).containsExactly("sent");
+  }
+
+  @Test
+  void onlyATimeColumnIsAdvisedToGetATimeZone() throws IOException {
+    shop.store("a", "{\"at\": \"2026-03-04 09:30:00\"}");
+    shop.store("b", "{\"at\": \"soon\"}");
+
+    assertThat(applyDraft()).contains("type: String").doesNotContain("timeZone");
+  }
+
+  @Test
   void differentObjectsNeverShareAKey() throws IOException {
     shop.store("custom-shop", "user.created", "e1", 0, 0, "{\"data\": {\"id\": 1}}");
     shop.store("custom-shop", "order.paid", "e2", 0, 0, "{\"data\": {\"id\": 2}}");
