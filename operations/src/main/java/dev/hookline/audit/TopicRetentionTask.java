@@ -102,7 +102,7 @@ public final class TopicRetentionTask implements PeriodicTask {
    */
   private Map<Integer, Long> storedEnds(WebhookLog log, OffsetRanges all) {
     if (RecoveryState.read(clickHouse) != RecoveryState.RECOVERED
-        || !AuditProbe.hasPassedWithin(clickHouse, MAX_AUDIT_AGE)) {
+        || !AuditProbe.hasFoundRecordsWithin(clickHouse, MAX_AUDIT_AGE)) {
       return Map.of();
     }
     AuditedOffsets audited = AuditedOffsets.read(clickHouse);

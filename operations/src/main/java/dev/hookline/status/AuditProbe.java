@@ -26,8 +26,8 @@ public final class AuditProbe {
       """
       WITH
           toDateTime64(0, 3, 'UTC') AS never,
-          (SELECT groupArray((greatest(started_at, audited_at), ifNull(since, never))) FROM v_audits WHERE ok AND NOT continuous) AS manual,
-          (SELECT max(started_at) FROM v_audits WHERE complete_until IS NOT NULL) AS continued,
+          (SELECT groupArray((greatest(started_at, audited_at), ifNull(since, never))) FROM ${audits} WHERE ok AND NOT continuous) AS manual,
+          (SELECT max(started_at) FROM ${audits} WHERE complete_until IS NOT NULL) AS continued,
           greatest(started_at, audited_at) AS ended,
           NOT ok AND settled AND accepted + rows + invented + table_difference > 0
               AND if(continuous, started_at > continued,
@@ -38,17 +38,30 @@ public final class AuditProbe {
           maxIf(lost, failed) AS lost_events,
           argMaxIf(audited_at, (started_at, audited_at), ok OR failed) AS audited,
           maxIf(started_at, ok AND after_gap) > maxIf(ended, ok AND NOT continuous AND since IS NULL) AS gap
-      FROM v_audits
+      FROM ${audits}
       """;
+
+  /**
+   * The audits, where a manual one counts as passed if ClickHouse had every record intact. Kafka's
+   * records repair no other difference, and some, such as a second row with another time, make the
+   * audit fail for as long as Kafka has the record.
+   */
+  private static final String AUDITS_OF_RECORDS =
+      """
+      (SELECT * REPLACE (ok OR (NOT continuous AND settled AND accepted > 0 AND lost + payload_mismatch = 0) AS ok)
+      FROM v_audits)""";
 
   private record Audits(
       Instant now, long results, long failures, long lostEvents, Instant audited, boolean gap) {}
 
   private AuditProbe() {}
 
-  /** Returns whether an audit has passed within this time, and no failure or loss is open. */
-  public static boolean hasPassedWithin(ClickHouseClient clickHouse, Duration time) {
-    Audits audits = clickHouse.one(Sql.of(AUDITS), Audits.class);
+  /**
+   * Returns whether an audit has found its records stored within this time, and no failure or loss
+   * is open whose repair may need Kafka's records.
+   */
+  public static boolean hasFoundRecordsWithin(ClickHouseClient clickHouse, Duration time) {
+    Audits audits = clickHouse.one(Sql.of(AUDITS).with("audits", AUDITS_OF_RECORDS), Audits.class);
     return audits.failures() == 0
         && Duration.between(audits.audited(), audits.now()).abs().compareTo(time) <= 0
         && !StoredLosses.read(clickHouse).isOpen();
@@ -70,7 +83,7 @@ public final class AuditProbe {
 
   private static void readResults(
       ClickHouseClient clickHouse, Status status, boolean isLossExplained) {
-    Audits audits = clickHouse.one(Sql.of(AUDITS), Audits.class);
+    Audits audits = clickHouse.one(Sql.of(AUDITS).with("audits", "v_audits"), Audits.class);
     if (audits.results() == 0) {
       return;
     }

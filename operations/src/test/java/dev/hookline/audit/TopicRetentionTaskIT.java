@@ -9,6 +9,7 @@ import dev.hookline.clients.kafka.WebhookLog;
 import dev.hookline.status.RecoveryState;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.awaitility.Awaitility;
@@ -61,6 +62,16 @@ class TopicRetentionTaskIT extends AuditedLog {
     assertThat(log.now().ranges()).as("the last audit is a day old").isEqualTo(all);
 
     passAnAudit();
+    for (String finding : List.of("lost", "payload_mismatch")) {
+      failAManualAudit("duplicates");
+      failAManualAudit(finding);
+      runIn(MONTH);
+      assertThat(log.now().ranges()).as("after an audit with " + finding).isEqualTo(all);
+    }
+
+    // The records are back, but no repair removes a second row with another time. That failure
+    // lasts as long as its record.
+    failAManualAudit("duplicates");
     commit(1, 0);
     runIn(MONTH);
     assertThat(log.now().ranges())
@@ -91,6 +102,14 @@ class TopicRetentionTaskIT extends AuditedLog {
             servers.kafka(), servers.clickHouse(), () -> Instant.now().plus(time));
     task.runOnce();
     return task.warning();
+  }
+
+  private static void failAManualAudit(String finding) {
+    run(
+        """
+        INSERT INTO audits (audited_at, started_at, settled, accepted, %s)
+        SELECT max(audited_at) + toIntervalMillisecond(1) AS time, time, true, 1, 1 FROM audits"""
+            .formatted(finding));
   }
 
   private static void passAnAudit() throws InterruptedException {
