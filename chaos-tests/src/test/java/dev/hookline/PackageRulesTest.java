@@ -38,7 +38,7 @@ class PackageRulesTest {
     "application, watermark clients task panels reconciler " + BASE,
     "status, watermark " + TABLES,
     "alerts, application outbox " + TABLES,
-    "audit, application status watermark " + TABLES,
+    "audit, application status task watermark " + TABLES,
     "maintenance, audit status outbox " + TABLES,
     "worker, server " + LIBRARIES,
     "console, server application panels status watermark " + TABLES,

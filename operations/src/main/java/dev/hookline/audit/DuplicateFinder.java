@@ -54,6 +54,9 @@ final class DuplicateFinder {
       long hiddenLateRows) {
 
     String cause() {
+      if (visibleRows > 1) {
+        return "with different times or types: its sender changed them in a late resend";
+      }
       return blocks == 1
           ? "in one block: it was accepted again, probably after its token was dropped"
           : "in " + blocks + " blocks: its record was read again";

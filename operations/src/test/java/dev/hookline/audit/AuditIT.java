@@ -61,7 +61,10 @@ class AuditIT extends AuditedLog {
     assertThat(hidden.findings().physicalDuplicates()).isEqualTo(1);
 
     writeAgain("'c'", OTHER_CONTENT + ", payload_time + 1 AS payload_time");
-    assertThat(audit(Duration.ofSeconds(60)).failedFields())
+    AuditReport visible = audit(Duration.ofSeconds(60));
+    assertThat(visible.examples())
+        .anyMatch(example -> example.detail().contains("with different times or types"));
+    assertThat(visible.failedFields())
         .containsExactly(
             "duplicates",
             "payload_mismatch",

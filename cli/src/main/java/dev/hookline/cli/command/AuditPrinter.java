@@ -47,6 +47,10 @@ final class AuditPrinter {
       out.accept(
           "  to finish the proof, see 'hookline status', and run 'hookline audit' with a longer --wait");
     }
+    if (report.failedFields().contains("duplicates")) {
+      out.accept(
+          "  'hookline recover' keeps rows that differ in time or type; see docs/reference/guarantees.md#senders");
+    }
     // If stored rows have been lost, the command prints different advice, because that repair may
     // need a backup.
     if (!losses.isOpen() && report.failedFields().stream().anyMatch(RECOVERABLE::contains)) {

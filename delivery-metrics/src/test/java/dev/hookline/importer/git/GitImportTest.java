@@ -184,13 +184,13 @@ class GitImportTest {
   }
 
   @Test
-  void noIdIsRepeatedAfterTheJobMayHaveForgottenIt() throws Exception {
+  void aLaterImportSendsTheCommitsUnderTheSameIds() throws Exception {
     shell(SHOP);
     Imported later = Imported.from(home.resolve("shop"), "", Imported.NOW.plus(Duration.ofDays(7)));
 
     assertThat(later.commitEventIds())
         .hasSize(3)
-        .doesNotContainAnyElementsOf(Imported.from(home.resolve("shop")).commitEventIds());
+        .isEqualTo(Imported.from(home.resolve("shop")).commitEventIds());
   }
 
   private void shell(String script) throws IOException, InterruptedException {
