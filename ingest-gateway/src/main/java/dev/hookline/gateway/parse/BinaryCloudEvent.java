@@ -3,6 +3,8 @@ package dev.hookline.gateway.parse;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -11,7 +13,10 @@ import dev.hookline.contract.JsonBody;
 import dev.hookline.contract.MalformedBodyException;
 import dev.hookline.provider.Delivery;
 import dev.hookline.provider.RequestHeaders;
+import dev.hookline.provider.json.Text;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.Base64;
 import java.util.Locale;
@@ -28,9 +33,10 @@ final class BinaryCloudEvent {
   static final long MEMORY_FACTOR = 4;
 
   private static final String PREFIX = "ce-";
+  private static final JsonFactory JSON = new JsonFactory();
 
-  /** Longer text is encoded in base64, because escaping can multiply its size. */
-  private static final int MAX_TEXT_BYTES = 1024 * 1024;
+  /** Escaping may always add this much to a text. Beyond that, it may add as much as base64. */
+  private static final int ESCAPE_BYTES = 5 << 20;
 
   private BinaryCloudEvent() {}
 
@@ -56,13 +62,33 @@ final class BinaryCloudEvent {
     }
     // The SDK for JavaScript labels a plain string as JSON.
     boolean isText = isLabelledJson || mediaType.startsWith("text/") || mediaType.contains("xml");
-    Optional<String> text =
-        isText && !encodesText && data.length <= MAX_TEXT_BYTES
-            ? BodyDecoder.decodeExactly(data, UTF_8)
-            : Optional.empty();
+    Optional<byte[]> text =
+        isText && !encodesText && Text.isClean(data) ? toJsonString(data) : Optional.empty();
     return text.isPresent()
-        ? event.put("data", text.get()).toString().getBytes(UTF_8)
+        ? withField(event, "\"data\":", text.get(), "")
         : withField(event, "\"data_base64\":\"", Base64.getEncoder().encode(data), "\"");
+  }
+
+  /** Quotes valid UTF-8. Returns empty if it is mostly control characters, which grow sixfold. */
+  private static Optional<byte[]> toJsonString(byte[] text) {
+    int added = 0;
+    for (byte b : text) {
+      if (b == '"' || b == '\\' || b == '\n' || b == '\r' || b == '\t') {
+        added++;
+      } else if (b >= 0 && b < ' ') {
+        added += 5;
+      }
+    }
+    if (added > Math.max(ESCAPE_BYTES, text.length / 3)) {
+      return Optional.empty();
+    }
+    ByteArrayOutputStream json = new ByteArrayOutputStream(text.length + added + 2);
+    try (JsonGenerator out = JSON.createGenerator(json)) {
+      out.writeUTF8String(text, 0, text.length);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return Optional.of(json.toByteArray());
   }
 
   private static String mediaType(RequestHeaders headers) {

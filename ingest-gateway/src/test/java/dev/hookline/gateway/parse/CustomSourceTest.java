@@ -49,6 +49,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -402,6 +403,19 @@ class CustomSourceTest implements EventPublisher {
             "{\"id\":\"1\",\"data\":{\"ip\":null}}",
             "{\"id\":\"2\",\"data_base64\":null}",
             "{\"id\":\"3\",\"data_base64\":null}");
+  }
+
+  @Test
+  void theTextOfABinaryCloudEventStaysTextUnlessEscapingWouldMultiplyItsSize() {
+    Stream<Delivery> events =
+        Stream.of("a \"quoted\" 😀 line\n".repeat(400_000), "\1".repeat(2_000_000))
+            .map(text -> delivery("custom-cloudevents", Map.of("ce-id", "1"), text, NOW));
+
+    assertThat(events.map(event -> BinaryCloudEvent.toJson(event, /* encodesText= */ false)))
+        .extracting(json -> new String(json, 0, 42, UTF_8))
+        .containsExactly(
+            "{\"id\":\"1\",\"data\":\"a \\\"quoted\\\" 😀 line\\n",
+            "{\"id\":\"1\",\"data_base64\":\"AQEBAQEBAQEBAQEBA");
   }
 
   private static void assertRefused(WebhookResponse response, int status, String detail) {
