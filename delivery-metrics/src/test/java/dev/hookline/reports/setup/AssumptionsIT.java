@@ -246,7 +246,7 @@ class AssumptionsIT {
         SELECT 'k8s', 'alertmanager', toString(c1), toString(c1), 'critical', c2, toDateTime('2026-03-01 01:00:00', 'UTC') + c1 * 86400 AS at, if(c1 = 4, NULL, at + 60)
         FROM values((1, ['service=orders', 'cluster=blue']), (2, ['service=orders', 'alertname=DeadMansSwitch']),
           (3, ['job=kube-state-metrics', 'namespace=shop', 'deployment=orders']), (4, ['service=orders']));
-        INSERT INTO normalized_events (org, source, action, payload_time) SELECT 'k8s', 'alertmanager', 'truncated', toDateTime('2026-03-02', 'UTC');
+        INSERT INTO normalized_events (org, source, action, payload_time, event_time) SELECT 'k8s', 'alertmanager', 'truncated', toDateTime('2026-03-02', 'UTC') AS at, at;
         INSERT INTO rejected_events (org, source, reason, received_at) SELECT 'k8s', 'alertmanager', 'unreadable_payload', toDateTime('2026-03-02', 'UTC');
         """;
     for (String insert : inserts.split(";\n", 0)) {
