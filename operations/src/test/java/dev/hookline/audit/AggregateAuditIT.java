@@ -106,7 +106,7 @@ class AggregateAuditIT extends AuditedLog {
   @Test
   void anEventThatAManualAuditLeftOutIsComparedByTheWorker(@TempDir Path folder) throws Exception {
     run(
-        "ALTER TABLE normalized_events UPDATE received_at = '2099-01-01' WHERE event_id = 'big' SETTINGS mutations_sync = 2");
+        "ALTER TABLE normalized_events UPDATE received_at = '2099-01-01', payload_expired = 1 WHERE event_id = 'big' SETTINGS mutations_sync = 2");
     report(createTables(folder), TableWatermark.at(Long.MAX_VALUE - 1));
     run("DELETE FROM typed_pulls WHERE event_id = 'big'");
     AuditReport manual = audit(TIMEOUT);
