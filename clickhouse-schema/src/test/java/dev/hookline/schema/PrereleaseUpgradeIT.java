@@ -19,7 +19,7 @@ class PrereleaseUpgradeIT {
   private static final List<Schema> PIPELINE = List.of(Schema.pipeline());
   private static final String EVENTS =
       """
-      SELECT (SELECT (count(), sum(cityHash64(event_id, received_at, toString(contributions), ifNull(payload, '')))) FROM normalized_events),
+      SELECT (SELECT (count(), sum(cityHash64(delivery_id, content_hash, received_at, toString(contributions), ifNull(payload, '')))) FROM normalized_events),
           (SELECT groupArray((reason, payload)) FROM rejected_events)""";
   private static final String REJECT =
       "INSERT INTO rejected_events (reason, event_id, payload) VALUES ('malformed_body', 'e', 'x')";

@@ -111,7 +111,8 @@ public final class RecordCodec {
     if (!EventIdentity.isSource(source)) {
       throw invalid(Headers.SOURCE, source);
     }
-    String key = wire.key() == null ? "" : text("key", wire.key());
+    byte[] current = PrereleaseKey.current(wire.key(), wire.headers()::get, wire.value());
+    String key = current == null ? "" : text("key", current);
     String prefix = org + ":" + source + ":";
     if (!key.startsWith(prefix)) {
       throw new InvalidRecordException(

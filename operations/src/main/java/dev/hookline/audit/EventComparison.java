@@ -169,7 +169,8 @@ final class EventComparison {
 
   private void compare(ConsumerRecord<byte[], byte[]> record, StoredSlice stored) {
     Position at = new Position(record.partition(), record.offset());
-    long identity = record.key() == null ? 0 : MarkedHashes.hash(record.key());
+    byte[] key = WebhookLog.keyOf(record);
+    long identity = key == null ? 0 : MarkedHashes.hash(key);
     boolean hasRow = false;
     for (Row row = stored.takeRows(at.partition, at.offset); row != null; row = row.next()) {
       rows++;

@@ -48,7 +48,8 @@ public final class TruncatedRowFinder {
       String hash, long offset, boolean isReject, String key, Instant receivedAt, long size) {
 
     private boolean belongsTo(ConsumerRecord<byte[], byte[]> record) {
-      String recordKey = record.key() == null ? "" : Text.ofUtf8(record.key());
+      byte[] bytes = isReject ? record.key() : WebhookLog.keyOf(record);
+      String recordKey = bytes == null ? "" : Text.ofUtf8(bytes);
       return (isReject ? recordKey.contains(key) : recordKey.equals(key))
           && (size == 0 || size == record.serializedValueSize())
           && (!hasTime() || receivedAt.toEpochMilli() == receivedMillis(record));

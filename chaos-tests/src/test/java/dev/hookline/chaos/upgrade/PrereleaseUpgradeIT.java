@@ -24,15 +24,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PrereleaseUpgradeIT {
 
   private static final String IDENTITIES =
-      "SELECT concat(org, ':', source, ':', event_id) FROM normalized_events FINAL";
+      "SELECT concat(org, ':', source, ':', delivery_id, ':', content_hash) FROM normalized_events FINAL";
 
-  /** Jira Cloud is left out: these commits identified its events by a header, not by the body. */
   private static final String DELIVERIES =
       """
       SELECT source, event_type, delivery_id, payload FROM normalized_events FINAL
       WHERE org = 'acme' AND lower(hex(SHA256(payload))) = content_hash
-          AND (source = 'github' OR (source = 'jira' AND delivery_id = ''))
-      ORDER BY kafka_offset LIMIT 2 BY source, event_type""";
+          AND source IN ('github', 'jira')
+      ORDER BY kafka_offset LIMIT 2 BY source, event_type, delivery_id = ''""";
 
   /** The job has committed these records' offsets, as it does for the blocks in a checkpoint. */
   private static final String DELETE_LAST_ROWS =
@@ -66,7 +65,7 @@ class PrereleaseUpgradeIT {
       old.execute(Sql.of(DELETE_LAST_ROWS.formatted(old.one(late, Long.class))));
       assertThat(old.strings(Sql.of(IDENTITIES))).isNotEmpty().hasSizeLessThan(events.size());
     }
-    assertThat(sent).extracting(Sent::source).contains("github");
+    assertThat(sent).anyMatch(each -> each.source.equals("jira") && !each.deliveryId.isEmpty());
 
     try (RunningStack stack =
         RunningStack.start(

@@ -47,12 +47,22 @@ public final class Prerelease {
           + "|incidents|issue_transitions|issues|missed_deliveries|people|periods|pull_requests"
           + "|rejected_events|reviews|teams|workflow_runs)";
 
+  /** Gives an event the id that {@code PrereleaseKey} gives its Kafka record. */
+  private static final String WITH_CURRENT_ID =
+      """
+      * REPLACE (if(source IN ('jira', 'gitlab') AND event_id = delivery_id AND NOT match(delivery_id, '^(import|reconcile):')
+              AND lower(hex(SHA256(ifNull(payload, '')))) = content_hash,
+          lower(hex(SHA256(concat(event_type, char(0), ifNull(payload, ''))))), event_id) AS event_id)""";
+
+  /** Events are compared by their key, because two with the same body can become one. */
+  private static final String EVENT_KEY = "org, source, event_type, payload_time, event_id";
+
   private static final String MISSING_ROWS =
       """
-      FROM {database:Identifier}.${old} FINAL WHERE _partition_id = {partition:String}
-          AND sipHash128(toString(tuple(${columns}))) NOT IN (
-              SELECT sipHash128(toString(tuple(${columns}))) FROM {database:Identifier}.${new}
-              WHERE _partition_id = {partition:String})
+      FROM (SELECT ${values} FROM {database:Identifier}.${old} FINAL WHERE _partition_id = {partition:String})
+      WHERE sipHash128(toString(tuple(${key}))) NOT IN (
+          SELECT sipHash128(toString(tuple(${key}))) FROM {database:Identifier}.${new}
+          WHERE _partition_id = {partition:String})
       SETTINGS max_threads = 1, max_block_size = 256, min_insert_block_size_bytes = 67108864,
           async_insert = 0, insert_deduplicate = 0""";
 
@@ -184,10 +194,13 @@ public final class Prerelease {
 
   private static Sql missingRows(
       String head, String table, List<String> columns, String partition) {
+    boolean isEvents = table.equals("normalized_events");
     return Sql.of(head + MISSING_ROWS)
         .with("old", ASIDE + table)
         .with("new", table)
         .with("columns", String.join(", ", columns))
+        .with("values", isEvents ? WITH_CURRENT_ID : "*")
+        .with("key", isEvents ? EVENT_KEY : String.join(", ", columns))
         .bind("partition", partition);
   }
 

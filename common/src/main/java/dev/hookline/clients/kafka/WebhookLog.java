@@ -2,6 +2,7 @@ package dev.hookline.clients.kafka;
 
 import dev.hookline.clients.HooklineException;
 import dev.hookline.contract.Headers;
+import dev.hookline.contract.PrereleaseKey;
 import dev.hookline.contract.Topics;
 import dev.hookline.contract.WireRecord;
 import java.time.Duration;
@@ -30,6 +31,8 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.PartitionInfo;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.TopicConfig;
+import org.apache.kafka.common.header.Header;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the Kafka topic of webhook events and the Flink job's committed offsets. A failed request
@@ -221,6 +224,17 @@ public final class WebhookLog implements AutoCloseable {
     } catch (KafkaException e) {
       throw clients.failure(e);
     }
+  }
+
+  /** Returns the identity of a record's event, as {@code normalized_events} has it. */
+  public static byte @Nullable [] keyOf(ConsumerRecord<byte[], byte[]> record) {
+    return PrereleaseKey.current(
+        record.key(),
+        name -> {
+          Header header = record.headers().lastHeader(name);
+          return header == null ? null : header.value();
+        },
+        record.value());
   }
 
   public static WireRecord toWireRecord(ConsumerRecord<byte[], byte[]> record) {
