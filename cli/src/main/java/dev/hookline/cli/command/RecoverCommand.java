@@ -7,12 +7,15 @@ import dev.hookline.cli.CliPlugin;
 import dev.hookline.cli.LocalInstallation;
 import dev.hookline.cli.Progress;
 import dev.hookline.cli.Terminal;
+import dev.hookline.cli.installation.FileCheck;
 import dev.hookline.cli.installation.Installation;
 import dev.hookline.cli.installation.InstallationMigrator;
+import dev.hookline.cli.installation.MigrationCheck;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.Sleeper;
 import dev.hookline.clients.flink.FlinkClient;
+import dev.hookline.config.ConnectionStore;
 import dev.hookline.maintenance.backup.Backup;
 import dev.hookline.maintenance.backup.RestoreResult;
 import dev.hookline.maintenance.erasure.ErasureService;
@@ -92,6 +95,13 @@ public final class RecoverCommand extends JsonCommand {
     }
     Terminal terminal = terminal();
     Installation installation = loadInstallation();
+    FileCheck files =
+        FileCheck.run(
+            Optional.empty(),
+            installation.connectionStore().map(ConnectionStore::new),
+            installation.tables(),
+            context.environment());
+    MigrationCheck.require(installation, files, terminal::log);
     InstallationMigrator.apply(installation).changes().forEach(terminal::log);
     Optional<Backup> backup =
         Optional.ofNullable(backupName).map(name -> installation.backups().find(name));
