@@ -35,7 +35,7 @@ class PackageRulesTest {
     "panels, " + TABLES,
     "reconciler, clients outbox " + BASE,
     "watermark, task " + TABLES,
-    "application, watermark clients task panels reconciler " + BASE,
+    "application, watermark clients " + BASE,
     "status, watermark " + TABLES,
     "alerts, application outbox " + TABLES,
     "audit, application status task watermark " + TABLES,

@@ -26,6 +26,9 @@ public final class Providers {
    */
   public static final int VERSION = 1;
 
+  /** The global parameter in which the job reports its {@link #VERSION}. */
+  public static final String VERSION_PARAMETER = "providers-version";
+
   private static final Map<String, Provider> ALL =
       byName(
           new GitHubProvider(), //

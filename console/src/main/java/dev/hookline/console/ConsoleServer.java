@@ -1,8 +1,6 @@
 package dev.hookline.console;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.hookline.application.Application;
-import dev.hookline.application.ApplicationPages;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.ClickHouseException;
 import dev.hookline.panels.ApiRequest;
@@ -47,7 +45,7 @@ public final class ConsoleServer implements AutoCloseable {
 
   /** Creates a server that does not listen yet. */
   public ConsoleServer(ConsoleConfig config) {
-    ApplicationPages application = Application.load().pages();
+    ApplicationPages application = ConsolePlugin.load().pages();
     clickhouse = config.clickhouse().auditor();
     configured = new ConfiguredSourceReader(config.admin().all().get(0));
     Optional<String> sqlEditor =

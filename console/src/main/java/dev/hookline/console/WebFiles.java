@@ -2,7 +2,6 @@ package dev.hookline.console;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.hookline.application.ApplicationPages;
 import io.javalin.http.Context;
 import io.javalin.http.NotFoundResponse;
 import java.io.IOException;

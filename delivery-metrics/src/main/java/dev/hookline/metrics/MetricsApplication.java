@@ -2,16 +2,11 @@ package dev.hookline.metrics;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.hookline.application.Application;
-import dev.hookline.application.ApplicationPages;
-import dev.hookline.application.ApplicationTasks;
 import dev.hookline.application.AuditCheck;
-import dev.hookline.application.TaskContext;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.factstore.FactCheck;
 import dev.hookline.factstore.FactProgress;
 import dev.hookline.factstore.MetricsProgress;
-import dev.hookline.metrics.console.MetricsPages;
-import dev.hookline.metrics.worker.MetricsTasks;
 import dev.hookline.watermark.Stage;
 import java.time.Instant;
 import java.util.List;
@@ -20,22 +15,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 
-/**
- * Adds the delivery metrics to the pipeline. Each process has only its own jars beside the
- * application's, so the code for one process stays in a class of its own, which the others never
- * load.
- */
+/** Adds the delivery metrics to the audit, the status and the alert rules. */
 public final class MetricsApplication implements Application {
-  @Override
-  public ApplicationTasks tasks(TaskContext context) {
-    return MetricsTasks.create(context);
-  }
-
-  @Override
-  public ApplicationPages pages() {
-    return MetricsPages.create();
-  }
-
   @Override
   public Optional<AuditCheck> auditCheck() {
     return Optional.of(new FactCheck());

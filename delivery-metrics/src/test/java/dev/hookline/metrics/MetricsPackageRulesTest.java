@@ -25,7 +25,7 @@ class MetricsPackageRulesTest {
     "findings, facts factstore " + LIBRARIES,
     "reports, facts factstore " + LIBRARIES,
     "importer, facts factstore " + LIBRARIES,
-    "metrics.worker, " + METRICS,
+    "metrics.worker, worker " + METRICS,
     "metrics.console, console " + METRICS,
     "metrics.cli, cli " + METRICS,
     "metrics.demo, metrics.cli cli standalone simulator " + METRICS

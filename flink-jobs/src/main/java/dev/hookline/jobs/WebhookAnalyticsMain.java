@@ -1,6 +1,5 @@
 package dev.hookline.jobs;
 
-import dev.hookline.clients.flink.FlinkClient;
 import dev.hookline.config.SettingException;
 import dev.hookline.config.Settings;
 import dev.hookline.jobs.bootstrap.ClickHouseState;
@@ -60,7 +59,7 @@ public final class WebhookAnalyticsMain {
     // An upgrade rebuilds the objects only when no older job writes them any more.
     settings.set(
         PipelineOptions.GLOBAL_JOB_PARAMETERS,
-        Map.of(FlinkClient.PROVIDERS_VERSION, Integer.toString(Providers.VERSION)));
+        Map.of(Providers.VERSION_PARAMETER, Integer.toString(Providers.VERSION)));
     // Nearly every identity is new. Without a Bloom filter each lookup would read all SST files.
     settings.setString("state.backend.rocksdb.use-bloom-filter", "true");
     // Partition the filters. Otherwise the filter of a large SST file would be evicted from the

@@ -14,7 +14,7 @@ import java.util.function.UnaryOperator;
 /**
  * An application on top of the pipeline's tables, such as the delivery metrics. The command, the
  * worker and the console find it with {@link ServiceLoader} if its jars are on their class path.
- * This is not a public API.
+ * This is not a public API. What only one process needs is in that process's plugin interface.
  *
  * <p>The default methods describe a pipeline without an application. Tables and views need no code:
  * see {@link dev.hookline.schema.ApplicationSchema}.
@@ -27,16 +27,6 @@ public interface Application {
   /** Returns the application on the class path, or {@link #NONE}. */
   static Application load() {
     return ServiceLoader.load(Application.class).findFirst().orElse(NONE);
-  }
-
-  /** Creates the background tasks for one worker. */
-  default ApplicationTasks tasks(TaskContext context) {
-    return ApplicationTasks.NONE;
-  }
-
-  /** Returns what the application adds to the console. */
-  default ApplicationPages pages() {
-    return ApplicationPages.NONE;
   }
 
   /** Returns the check of all of the application's tables, which ends {@code hookline audit}. */

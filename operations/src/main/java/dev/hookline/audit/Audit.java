@@ -2,7 +2,7 @@ package dev.hookline.audit;
 
 import dev.hookline.application.Application;
 import dev.hookline.application.AuditCheck;
-import dev.hookline.clients.Connections;
+import dev.hookline.clients.progress.Connections;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.Sleeper;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
@@ -11,7 +11,7 @@ import dev.hookline.clients.kafka.OffsetRanges;
 import dev.hookline.clients.kafka.WebhookLog;
 import dev.hookline.clients.progress.CatchUp;
 import dev.hookline.clients.progress.JobProgress;
-import dev.hookline.clients.progress.ProgressListener;
+import dev.hookline.clients.ProgressListener;
 import dev.hookline.clients.progress.WaitBudget;
 import java.time.Duration;
 import java.time.Instant;

@@ -4,7 +4,7 @@ import dev.hookline.audit.AuditReport.Example;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.kafka.OffsetRanges;
 import dev.hookline.clients.kafka.WebhookLog;
-import dev.hookline.clients.progress.ProgressListener;
+import dev.hookline.clients.ProgressListener;
 import dev.hookline.tables.TableComparison;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package dev.hookline.audit;
 
 import dev.hookline.application.AuditCheck;
-import dev.hookline.clients.Connections;
+import dev.hookline.clients.progress.Connections;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.Sleeper;
 import dev.hookline.clients.clickhouse.ClickHouseClient;

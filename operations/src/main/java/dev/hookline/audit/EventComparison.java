@@ -10,7 +10,7 @@ import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.clients.kafka.OffsetRanges;
 import dev.hookline.clients.kafka.OffsetRanges.Range;
 import dev.hookline.clients.kafka.WebhookLog;
-import dev.hookline.clients.progress.ProgressListener;
+import dev.hookline.clients.ProgressListener;
 import dev.hookline.contract.ContentType;
 import dev.hookline.contract.DecodeResult;
 import dev.hookline.contract.Headers;

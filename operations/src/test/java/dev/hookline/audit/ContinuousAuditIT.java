@@ -2,7 +2,7 @@ package dev.hookline.audit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hookline.clients.Connections;
+import dev.hookline.clients.progress.Connections;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.kafka.OffsetRanges.Range;
 import dev.hookline.config.Urls;

@@ -3,7 +3,7 @@ package dev.hookline.worker;
 import dev.hookline.application.AuditCheck;
 import dev.hookline.audit.AuditReport;
 import dev.hookline.audit.ContinuousAudit;
-import dev.hookline.clients.Connections;
+import dev.hookline.clients.progress.Connections;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.flink.FlinkClient;
 import dev.hookline.status.RebuildRequest;

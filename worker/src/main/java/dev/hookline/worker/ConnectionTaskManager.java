@@ -1,6 +1,5 @@
 package dev.hookline.worker;
 
-import dev.hookline.application.ApplicationTasks;
 import dev.hookline.clients.progress.CatchUp;
 import dev.hookline.config.ConnectionStore;
 import dev.hookline.config.SettingException;

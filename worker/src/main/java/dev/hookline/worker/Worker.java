@@ -1,9 +1,7 @@
 package dev.hookline.worker;
 
-import dev.hookline.application.Application;
-import dev.hookline.application.ApplicationTasks;
 import dev.hookline.audit.TopicRetentionTask;
-import dev.hookline.clients.Connections;
+import dev.hookline.clients.progress.Connections;
 import dev.hookline.clients.Http;
 import dev.hookline.clients.Sleeper;
 import dev.hookline.clients.flink.FlinkClient;
@@ -100,7 +98,7 @@ public final class Worker implements AutoCloseable {
         new SharedFeed(
             config.clickhouse().writer().orElse(pipeline.clickHouse()), tracker, System::nanoTime);
     watermark = new WatermarkReader(tracker, feed, pipeline.clickHouse(), this::tableProgress);
-    ApplicationTasks application = Application.load().tasks(config.taskContext(job, feed));
+    ApplicationTasks application = WorkerPlugin.load().tasks(config.taskContext(job, feed));
     AuditTask audit =
         new AuditTask(config, tracker, feed, application.auditCheck(), this::tableProgress);
     List<ScheduledTask> writingTasks = writingTasks(config, application, audit, tracker);

@@ -2,7 +2,6 @@ package dev.hookline.worker;
 
 import dev.hookline.alerts.AlertConfig;
 import dev.hookline.alerts.DestinationConfig;
-import dev.hookline.application.TaskContext;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.changes.FeedPosition;
 import dev.hookline.clients.clickhouse.ClickHouseClient;

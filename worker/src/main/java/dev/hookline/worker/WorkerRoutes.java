@@ -1,6 +1,5 @@
 package dev.hookline.worker;
 
-import dev.hookline.application.ApplicationTasks;
 import dev.hookline.config.HostCheck;
 import dev.hookline.outbox.OutboxException;
 import dev.hookline.server.HttpServers;

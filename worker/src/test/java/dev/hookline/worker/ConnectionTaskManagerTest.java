@@ -2,7 +2,6 @@ package dev.hookline.worker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hookline.application.ApplicationTasks;
 import dev.hookline.testsupport.docs.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -4,7 +4,7 @@ import dev.hookline.chaos.checker.WrongClock;
 import dev.hookline.chaos.hosts.Hosts;
 import dev.hookline.chaos.tables.Ledger;
 import dev.hookline.chaos.tables.MergeBlocker;
-import dev.hookline.clients.Connections;
+import dev.hookline.clients.progress.Connections;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.flink.FlinkClient;
 import dev.hookline.clients.kafka.KafkaConfig;

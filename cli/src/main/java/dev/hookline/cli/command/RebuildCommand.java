@@ -5,7 +5,7 @@ import dev.hookline.cli.CliPlugin;
 import dev.hookline.cli.Progress;
 import dev.hookline.cli.Terminal;
 import dev.hookline.cli.installation.Installation;
-import dev.hookline.clients.Connections;
+import dev.hookline.clients.progress.Connections;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.Numbers;

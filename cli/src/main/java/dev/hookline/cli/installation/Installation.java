@@ -2,7 +2,7 @@ package dev.hookline.cli.installation;
 
 import dev.hookline.cli.Progress;
 import dev.hookline.cli.Terminal;
-import dev.hookline.clients.Connections;
+import dev.hookline.clients.progress.Connections;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.HttpCredentials;
 import dev.hookline.clients.clickhouse.ClickHouseClient;

@@ -1,5 +1,6 @@
 package dev.hookline.clients.flink;
 
+import dev.hookline.provider.Providers;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import dev.hookline.clients.flink.SavepointOutcome.State;
@@ -22,9 +23,6 @@ import java.util.regex.Pattern;
  * Thread-safe.
  */
 public final class FlinkClient {
-
-  /** The global job parameter that {@link #providersVersion} reads. */
-  public static final String PROVIDERS_VERSION = "providers-version";
 
   private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(10);
 
@@ -231,7 +229,7 @@ public final class FlinkClient {
     return attempt(
         () ->
             get(jobPath() + "/config")
-                .at("/execution-config/user-config/" + PROVIDERS_VERSION)
+                .at("/execution-config/user-config/" + Providers.VERSION_PARAMETER)
                 .asInt());
   }
 

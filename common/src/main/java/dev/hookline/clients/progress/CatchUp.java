@@ -1,6 +1,5 @@
 package dev.hookline.clients.progress;
 
-import dev.hookline.clients.Connections;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.Sleeper;
 import dev.hookline.clients.kafka.OffsetRanges;

@@ -6,7 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.gateway.OutgoingDelivery;
-import dev.hookline.clients.progress.ProgressListener;
+import dev.hookline.clients.ProgressListener;
 import dev.hookline.contract.ContentHash;
 import dev.hookline.provider.git.GitProvider;
 import java.io.IOException;

@@ -1,7 +1,8 @@
 package dev.hookline.metrics.console;
 
+import dev.hookline.console.ConsolePlugin;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import dev.hookline.application.ApplicationPages;
+import dev.hookline.console.ApplicationPages;
 import dev.hookline.console.PipelineApi;
 import dev.hookline.console.PipelineApi.OrganisationChoices;
 import dev.hookline.panels.ApiRequest;
@@ -39,7 +40,7 @@ import java.util.stream.Stream;
  * Adds the pages of the delivery metrics (panels, explanations, search, traces and Setup) and the
  * read API to the console.
  */
-public final class MetricsPages {
+public final class MetricsPages implements ConsolePlugin {
   static final Map<String, BiFunction<TraceReader, String, Optional<?>>> TRACE_PAGES =
       Map.of(
           "change", TraceReader::change,
@@ -70,9 +71,8 @@ public final class MetricsPages {
   record SearchAnswer(
       @JsonUnwrapped SearchResult result, Map<ChangeState, TracePage.Status> tags) {}
 
-  private MetricsPages() {}
-
-  public static ApplicationPages create() {
+  @Override
+  public ApplicationPages pages() {
     return new ApplicationPages(
         endpoints(),
         List.of("metric-panel.css", "metric-pages.css", "trace.css"),

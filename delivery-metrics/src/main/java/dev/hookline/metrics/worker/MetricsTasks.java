@@ -1,7 +1,8 @@
 package dev.hookline.metrics.worker;
 
-import dev.hookline.application.ApplicationTasks;
-import dev.hookline.application.TaskContext;
+import dev.hookline.worker.WorkerPlugin;
+import dev.hookline.worker.ApplicationTasks;
+import dev.hookline.worker.TaskContext;
 import dev.hookline.clients.Sleeper;
 import dev.hookline.config.ConnectionStore;
 import dev.hookline.config.Secret;
@@ -51,7 +52,7 @@ import org.slf4j.LoggerFactory;
  *       {@link CommitFetcher}).
  * </ul>
  */
-public final class MetricsTasks {
+public final class MetricsTasks implements WorkerPlugin {
   private static final Logger LOG = LoggerFactory.getLogger(MetricsTasks.class);
   private static final Duration PROGRESS_LOG_INTERVAL = Duration.ofSeconds(10);
 
@@ -69,10 +70,9 @@ public final class MetricsTasks {
 
   private static final Duration COMMITS_INTERVAL = Duration.ofSeconds(30);
 
-  private MetricsTasks() {}
-
   /** Creates the tasks of one worker, which share one fact store. */
-  public static ApplicationTasks create(TaskContext context) {
+  @Override
+  public ApplicationTasks tasks(TaskContext context) {
     Optional<FactStore> facts =
         context.hasWriter()
             ? Optional.of(new FactStore(context.writer().get(), context.feed()))

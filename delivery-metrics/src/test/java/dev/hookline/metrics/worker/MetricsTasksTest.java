@@ -2,8 +2,8 @@ package dev.hookline.metrics.worker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hookline.application.Application;
-import dev.hookline.application.ApplicationTasks;
+import dev.hookline.worker.WorkerPlugin;
+import dev.hookline.worker.ApplicationTasks;
 import dev.hookline.clients.changes.FeedPosition;
 import dev.hookline.config.ConnectionStore;
 import dev.hookline.factstore.SampledFactCheck;
@@ -52,6 +52,6 @@ class MetricsTasksTest {
         WorkerConfig.load(
             Checkout.root().resolve("conf/worker.yaml"),
             Map.of("HOOKLINE_ANALYST_PASSWORD", "unused", "HOOKLINE_WRITER_PASSWORD", "unused"));
-    return Application.load().tasks(config.taskContext(() -> {}, () -> FeedPosition.START));
+    return WorkerPlugin.load().tasks(config.taskContext(() -> {}, () -> FeedPosition.START));
   }
 }

@@ -5,7 +5,7 @@ import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.ClickHouseException;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.clients.progress.CatchUp;
-import dev.hookline.clients.progress.ProgressListener;
+import dev.hookline.clients.ProgressListener;
 import dev.hookline.model.ObjectType;
 import dev.hookline.schema.objects.ObjectTable;
 import dev.hookline.schema.objects.StoredEvent;

@@ -1,5 +1,6 @@
-package dev.hookline.application;
+package dev.hookline.worker;
 
+import dev.hookline.application.AuditCheck;
 import dev.hookline.reconciler.api.ApiConnection;
 import dev.hookline.task.ScheduledTask;
 import java.util.List;

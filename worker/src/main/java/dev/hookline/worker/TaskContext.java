@@ -1,4 +1,4 @@
-package dev.hookline.application;
+package dev.hookline.worker;
 
 import dev.hookline.clients.changes.FeedPosition;
 import dev.hookline.clients.clickhouse.ClickHouseClient;

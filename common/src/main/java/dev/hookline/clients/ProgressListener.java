@@ -1,4 +1,4 @@
-package dev.hookline.clients.progress;
+package dev.hookline.clients;
 
 import java.util.function.Consumer;
 

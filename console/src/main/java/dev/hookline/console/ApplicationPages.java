@@ -1,4 +1,4 @@
-package dev.hookline.application;
+package dev.hookline.console;
 
 import dev.hookline.panels.ApiRequest;
 import java.util.List;

@@ -1,4 +1,4 @@
-package dev.hookline.clients;
+package dev.hookline.clients.progress;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.flink.FlinkClient;
