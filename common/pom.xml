@@ -8,22 +8,17 @@
   </parent>
 
   <artifactId>common</artifactId>
-  <description>What all processes share: settings, the objects, the providers, clients and the outbox.</description>
+  <description>What nearly every module uses: settings, the record in Kafka, and HTTP.</description>
 
   <dependencies>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.dataformat</groupId><artifactId>jackson-dataformat-yaml</artifactId></dependency>
-    <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <!-- Optional, so that the job and the gateway get only what they use. For dev.hookline.clients: -->
     <dependency><groupId>org.apache.httpcomponents.client5</groupId><artifactId>httpclient5</artifactId><optional>true</optional></dependency>
-    <!-- for dev.hookline.outbox: -->
-    <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><optional>true</optional></dependency>
-    <dependency><groupId>com.zaxxer</groupId><artifactId>HikariCP</artifactId><optional>true</optional></dependency>
     <!-- for dev.hookline.server: -->
     <dependency><groupId>io.javalin</groupId><artifactId>javalin</artifactId><optional>true</optional></dependency>
 
-    <dependency><groupId>dev.hookline</groupId><artifactId>simulator</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>test-support</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.apache.logging.log4j</groupId><artifactId>log4j-slf4j2-impl</artifactId><scope>test</scope></dependency>
   </dependencies>

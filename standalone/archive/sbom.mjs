@@ -1,5 +1,5 @@
 // sbom.mjs BOM ECHARTS DIRECTORY: writes sbom.cdx.json and THIRD-PARTY.txt into the archive's directory.
-// BOM is the CycloneDX file of all Maven modules, ECHARTS the npm package in the jar of the operations module.
+// BOM is the CycloneDX file of all Maven modules, ECHARTS the npm package in the jar of the panels-and-alerts module.
 // The output lists only the components that the directory contains. It fails if a jar's checksum is not in BOM.
 import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
@@ -53,7 +53,7 @@ function addECharts() {
   const licenses = { zrender: 'BSD-3-Clause', tslib: '0BSD' };
   const echarts = JSON.parse(execFileSync('tar', ['-xzOf', echartsFile, 'package/package.json']));
   const hashes = [{ alg: 'SHA-256', content: sha256(echartsFile) }];
-  const ref = addNpm(echarts.name, echarts.version, echarts.license, own('operations')['bom-ref'], { hashes });
+  const ref = addNpm(echarts.name, echarts.version, echarts.license, own('panels-and-alerts')['bom-ref'], { hashes });
   for (const [name, version] of Object.entries(echarts.dependencies)) {
     if (!licenses[name]) {
       throw new Error(`ECharts now contains ${name}: add its license to sbom.mjs`);

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 /** Checks which packages the main code uses. Packages are named without {@code dev.hookline}. */
 public final class PackageRules {
-  /** The packages of {@code common} that need no server. */
+  /** The packages of {@code common} and {@code providers} that need no server. */
   public static final String BASE = "config model contract provider secrets";
 
   /** What the command, the worker and the console all have on their class path. */

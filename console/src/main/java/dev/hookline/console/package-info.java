@@ -1,4 +1,4 @@
-/** The web page and its read-only API. The scripts that draw panels are in operations/. */
+/** The web page and its read-only API. The scripts that draw panels are in panels-and-alerts/. */
 @NullMarked
 package dev.hookline.console;
 

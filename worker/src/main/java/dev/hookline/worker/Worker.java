@@ -1,11 +1,11 @@
 package dev.hookline.worker;
 
 import dev.hookline.audit.TopicRetentionTask;
-import dev.hookline.clients.progress.Connections;
 import dev.hookline.clients.Http;
 import dev.hookline.clients.Sleeper;
 import dev.hookline.clients.flink.FlinkClient;
 import dev.hookline.clients.progress.CatchUp;
+import dev.hookline.clients.progress.Connections;
 import dev.hookline.maintenance.erasure.ErasureService;
 import dev.hookline.outbox.DestinationQueue;
 import dev.hookline.outbox.Outbox;

@@ -2,7 +2,6 @@ package dev.hookline.cli.installation;
 
 import dev.hookline.cli.Progress;
 import dev.hookline.cli.Terminal;
-import dev.hookline.clients.progress.Connections;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.HttpCredentials;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
@@ -10,6 +9,7 @@ import dev.hookline.clients.clickhouse.ClickHouseConfig;
 import dev.hookline.clients.flink.FlinkClient;
 import dev.hookline.clients.kafka.KafkaConfig;
 import dev.hookline.clients.progress.CatchUp;
+import dev.hookline.clients.progress.Connections;
 import dev.hookline.config.ConnectionStore;
 import dev.hookline.config.Secret;
 import dev.hookline.config.Setting;

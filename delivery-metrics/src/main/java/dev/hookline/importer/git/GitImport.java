@@ -5,8 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.clients.HooklineException;
-import dev.hookline.clients.gateway.OutgoingDelivery;
 import dev.hookline.clients.ProgressListener;
+import dev.hookline.clients.gateway.OutgoingDelivery;
 import dev.hookline.contract.ContentHash;
 import dev.hookline.provider.git.GitProvider;
 import java.io.IOException;

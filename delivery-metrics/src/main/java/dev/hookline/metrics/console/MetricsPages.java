@@ -1,8 +1,8 @@
 package dev.hookline.metrics.console;
 
-import dev.hookline.console.ConsolePlugin;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.hookline.console.ApplicationPages;
+import dev.hookline.console.ConsolePlugin;
 import dev.hookline.console.PipelineApi;
 import dev.hookline.console.PipelineApi.OrganisationChoices;
 import dev.hookline.panels.ApiRequest;

@@ -1,8 +1,5 @@
 package dev.hookline.metrics.worker;
 
-import dev.hookline.worker.WorkerPlugin;
-import dev.hookline.worker.ApplicationTasks;
-import dev.hookline.worker.TaskContext;
 import dev.hookline.clients.Sleeper;
 import dev.hookline.config.ConnectionStore;
 import dev.hookline.config.Secret;
@@ -27,6 +24,9 @@ import dev.hookline.reconciler.api.GitHubApi;
 import dev.hookline.reconciler.api.GitLabApi;
 import dev.hookline.task.PeriodicTask;
 import dev.hookline.task.ScheduledTask;
+import dev.hookline.worker.ApplicationTasks;
+import dev.hookline.worker.TaskContext;
+import dev.hookline.worker.WorkerPlugin;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;

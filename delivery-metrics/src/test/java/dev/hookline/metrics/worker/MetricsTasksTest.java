@@ -2,15 +2,15 @@ package dev.hookline.metrics.worker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hookline.worker.WorkerPlugin;
-import dev.hookline.worker.ApplicationTasks;
 import dev.hookline.clients.changes.FeedPosition;
 import dev.hookline.config.ConnectionStore;
 import dev.hookline.factstore.SampledFactCheck;
 import dev.hookline.reconciler.api.ApiConnection;
 import dev.hookline.task.ScheduledTask;
 import dev.hookline.testsupport.docs.Checkout;
+import dev.hookline.worker.ApplicationTasks;
 import dev.hookline.worker.WorkerConfig;
+import dev.hookline.worker.WorkerPlugin;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

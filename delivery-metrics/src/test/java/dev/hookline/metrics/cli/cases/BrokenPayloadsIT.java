@@ -40,7 +40,7 @@ class BrokenPayloadsIT {
 
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final Path JIRA_BODIES =
-      Checkout.root().resolve("common/src/test/resources/dev/hookline/provider/jira");
+      Checkout.root().resolve("providers/src/test/resources/dev/hookline/provider/jira");
   private static final Instant NOW = Instant.parse("2026-12-31T00:00:00Z");
 
   /**

@@ -22,11 +22,11 @@ class SbomTest {
       {"metadata": {"component": {"bom-ref": "root"}},
        "components": [
          {"group": "dev.hookline", "name": "flink-jobs", "bom-ref": "job"},
-         {"group": "dev.hookline", "name": "operations", "bom-ref": "operations"},
+         {"group": "dev.hookline", "name": "panels-and-alerts", "bom-ref": "panels-and-alerts"},
          {"group": "dev.hookline", "name": "kafka-jars", "bom-ref": "kafka"},
          {"group": "dev.hookline", "name": "flink-jars", "bom-ref": "flink"}],
        "dependencies": [
-         {"ref": "root", "dependsOn": []}, {"ref": "job", "dependsOn": []}, {"ref": "operations", "dependsOn": []}]}
+         {"ref": "root", "dependsOn": []}, {"ref": "job", "dependsOn": []}, {"ref": "panels-and-alerts", "dependsOn": []}]}
       """;
 
   @TempDir private Path archive;
