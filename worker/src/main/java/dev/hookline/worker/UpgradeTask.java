@@ -101,8 +101,12 @@ final class UpgradeTask implements PeriodicTask {
     }
     LOG.info("rebuilding the objects for the upgrade");
     RebuildResult result = Rebuild.run(writer.withTimeout(STATEMENT_TIMEOUT), job, step -> {});
-    erasures.sweepNew(step -> {});
-    request.complete(writer);
+    try {
+      erasures.sweepNew(step -> {});
+    } finally {
+      // The erasure's own task repeats a failed sweep, which needs no further rebuild.
+      request.complete(writer);
+    }
     LOG.info("the upgrade has rebuilt the objects: {}", result);
   }
 

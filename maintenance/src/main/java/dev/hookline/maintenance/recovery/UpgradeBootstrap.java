@@ -8,7 +8,7 @@ import dev.hookline.status.RecoveryState;
 import java.util.function.Consumer;
 
 /**
- * Continues an upgrade that has kept only the events, with the steps of a {@link Recovery} that
+ * Continues an upgrade that cannot use the job's state, with the steps of a {@link Recovery} that
  * need a stopped job. The job then takes its state from the stored events and reads Kafka from the
  * first record, which includes the events of the blocks in its discarded checkpoint. The worker
  * rebuilds the objects, because the {@link RebuildRequest} is open.

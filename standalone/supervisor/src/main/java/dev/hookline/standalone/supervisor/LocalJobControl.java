@@ -70,6 +70,11 @@ public final class LocalJobControl implements JobControl {
     return Files.exists(checkpoints());
   }
 
+  /** Returns whether the checkpoints cannot be restored, because the data directory has moved. */
+  boolean hasMovedState() {
+    return MovedCheckpoints.areIn(checkpoints());
+  }
+
   /** Whether the supervisor must keep the process of this name stopped. */
   boolean mustStayStopped(String process) {
     return isFlink(process) && Files.exists(marker());

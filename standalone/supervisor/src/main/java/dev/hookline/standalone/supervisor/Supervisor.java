@@ -151,6 +151,9 @@ public final class Supervisor implements AutoCloseable {
       RecoveryState.DATABASE_LOST.store(installation.requireWriter());
     } else if (interrupted) {
       RecoveryState.UNFINISHED.store(installation.requireWriter());
+    } else if (localJob.hasMovedState()
+        && RecoveryState.read(installation.requireWriter()) == RecoveryState.RECOVERED) {
+      RecoveryState.UPGRADING.store(installation.requireWriter());
     }
     UpgradeBootstrap.runIfNeeded(
         installation.kafka(),
