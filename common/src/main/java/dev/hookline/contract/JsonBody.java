@@ -9,9 +9,10 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.util.Arrays;
+import java.net.URLDecoder;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Extracts and validates the JSON of a webhook body. The gateway and the job use the same limits,
@@ -30,7 +31,10 @@ public final class JsonBody {
   /** The maximum length of a number, in characters. */
   public static final int MAX_NUMBER_LENGTH = 10_000;
 
-  private static final byte[] PAYLOAD = "payload=".getBytes(ISO_8859_1);
+  private static final Pattern PAYLOAD = Pattern.compile("payload=(?<![^&]payload=)([^&]*)");
+
+  /** URLDecoder alone would accept a sign, as in {@code %+1}. */
+  private static final Pattern INVALID_ESCAPE = Pattern.compile("%(?!\\p{XDigit}{2})");
 
   /** The limits that every accepted payload meets. */
   public static final StreamReadConstraints LIMITS =
@@ -73,7 +77,15 @@ public final class JsonBody {
    *     percent-encoding
    */
   public static byte[] json(ContentType contentType, byte[] body) throws MalformedBodyException {
-    return contentType == ContentType.JSON ? body : payloadOfForm(body);
+    if (contentType == ContentType.JSON) {
+      return body;
+    }
+    return percentDecode(
+        findPayload(body)
+            .results()
+            .map(field -> field.group(1))
+            .findFirst()
+            .orElseThrow(() -> new MalformedBodyException("the form has no field 'payload'")));
   }
 
   /**
@@ -102,7 +114,7 @@ public final class JsonBody {
       throw new MalformedBodyException(
           "a form must start with a field name, such as 'payload'; for JSON, set Content-Type to application/json");
     }
-    if (contentType == ContentType.FORM && hasSecondPayload(body)) {
+    if (contentType == ContentType.FORM && findPayload(body).results().limit(2).count() > 1) {
       throw new MalformedBodyException(
           "the form has more than one field 'payload'; send each in a request of its own");
     }
@@ -119,7 +131,8 @@ public final class JsonBody {
     } catch (MalformedBodyException e) {
       throw e;
     } catch (IOException e) {
-      throw malformed(e);
+      String hint = contentType == ContentType.FORM ? "; 'payload' must be JSON in UTF-8" : "";
+      throw new MalformedBodyException(malformed(e).getMessage() + hint);
     }
   }
 
@@ -131,74 +144,21 @@ public final class JsonBody {
     return body.length > 0 && (Character.isLetterOrDigit(body[0]) || body[0] == '_');
   }
 
-  /** Returns whether a form has a {@code payload} field. */
-  public static boolean hasPayloadField(byte[] form) {
-    return payloadStart(form, 0) >= 0;
-  }
-
-  private static boolean hasSecondPayload(byte[] form) {
-    int first = payloadStart(form, 0);
-    return first >= 0 && payloadStart(form, indexOf(form, (byte) '&', first) + 1) >= 0;
-  }
-
-  private static byte[] payloadOfForm(byte[] body) throws MalformedBodyException {
-    int start = payloadStart(body, 0);
-    if (start < 0) {
-      throw new MalformedBodyException("the form has no field 'payload'");
-    }
-    return percentDecode(body, start, indexOf(body, (byte) '&', start));
-  }
-
-  private static int payloadStart(byte[] form, int from) {
-    for (int start = from; start < form.length; start = indexOf(form, (byte) '&', start) + 1) {
-      if (startsWith(form, PAYLOAD, start)) {
-        return start + PAYLOAD.length;
-      }
-    }
-    return -1;
+  /** Returns a matcher for a form's {@code payload} field. Group 1 is its encoded value. */
+  public static Matcher findPayload(byte[] form) {
+    return PAYLOAD.matcher(new String(form, ISO_8859_1));
   }
 
   /**
-   * Decodes the percent escapes and plus signs in a range of a URL-encoded form. The end is
-   * exclusive.
+   * Decodes the percent escapes and plus signs of a text in which each character is one byte.
    *
    * @throws MalformedBodyException if a percent sign is not followed by two hex digits
    */
-  public static byte[] percentDecode(byte[] body, int start, int end)
-      throws MalformedBodyException {
-    ByteArrayOutputStream out = new ByteArrayOutputStream(end - start);
-    for (int i = start; i < end; i++) {
-      byte b = body[i];
-      if (b == '+') {
-        out.write(' ');
-      } else if (b == '%') {
-        int high = i + 2 < end ? Character.digit(body[i + 1], 16) : -1;
-        int low = i + 2 < end ? Character.digit(body[i + 2], 16) : -1;
-        if (high < 0 || low < 0) {
-          throw new MalformedBodyException(
-              "invalid percent-encoding in the form at byte " + i + "; send % as %25");
-        }
-        out.write(high << 4 | low);
-        i += 2;
-      } else {
-        out.write(b);
-      }
+  public static byte[] percentDecode(String encoded) throws MalformedBodyException {
+    if (INVALID_ESCAPE.matcher(encoded).find()) {
+      throw new MalformedBodyException("invalid percent-encoding in the form; send % as %25");
     }
-    return out.toByteArray();
-  }
-
-  private static int indexOf(byte[] bytes, byte value, int from) {
-    for (int i = from; i < bytes.length; i++) {
-      if (bytes[i] == value) {
-        return i;
-      }
-    }
-    return bytes.length;
-  }
-
-  private static boolean startsWith(byte[] bytes, byte[] prefix, int from) {
-    int to = Math.min(bytes.length, from + prefix.length);
-    return Arrays.equals(bytes, from, to, prefix, 0, prefix.length);
+    return URLDecoder.decode(encoded, ISO_8859_1).getBytes(ISO_8859_1);
   }
 
   /**

@@ -1,5 +1,6 @@
 package dev.hookline.contract;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
@@ -107,6 +108,23 @@ class JsonBodyTest {
         .hasMessageContaining("percent-encoding");
     assertThatThrownBy(() -> JsonBody.validate(ContentType.FORM, "payload=%zz".getBytes(UTF_8)))
         .hasMessageContaining("percent-encoding");
+    assertThatThrownBy(() -> JsonBody.validate(ContentType.FORM, "payload={%+9}".getBytes(UTF_8)))
+        .hasMessageContaining("percent-encoding");
+  }
+
+  /** Records that are already in Kafka must give the same payload in every release. */
+  @Test
+  void onlyThePayloadOfAFormIsDecodedAndItKeepsItsBytes() throws Exception {
+    byte[] form = "a=%zz&xpayload=1&payload=%ED%A0%80ü+%2b=\n&b=%".getBytes(ISO_8859_1);
+
+    assertThat(JsonBody.json(ContentType.FORM, form)).asHexString().isEqualTo("EDA080FC202B3D0A");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"payload={\"a\":\"%FC\"}", "payload={%C3}"})
+  void aPayloadThatIsNotUtf8IsRejectedWithTheCharsetsName(String form) {
+    assertThatThrownBy(() -> JsonBody.validate(ContentType.FORM, form.getBytes(UTF_8)))
+        .hasMessageContaining("UTF-8");
   }
 
   @Test

@@ -1,6 +1,5 @@
 package dev.hookline.gateway.parse;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.JsonFactory;
@@ -110,10 +109,9 @@ final class BinaryCloudEvent {
 
   /** Decodes percent-encoded UTF-8. Other values are kept, because not every SDK encodes them. */
   private static String decode(String value) {
-    byte[] encoded = value.replace("+", "%2B").getBytes(ISO_8859_1);
     try {
-      return BodyDecoder.decodeExactly(JsonBody.percentDecode(encoded, 0, encoded.length), UTF_8)
-          .orElse(value);
+      byte[] bytes = JsonBody.percentDecode(value.replace("+", "%2B"));
+      return FormDecoder.decodeExactly(bytes, UTF_8).orElse(value);
     } catch (MalformedBodyException e) {
       return value;
     }

@@ -40,8 +40,11 @@ class BodyDecoderTest {
           ''                 | a=M%C3%BCller+%2B&&b&c=x=y& | {"a":"Müller +","b":"","c":"x=y"}
           ''                 | a=1&b=2&a=3&a=              | {"a":["1","3",""],"b":"2"}
           ''                 | a=Ã¼%EF%BF%BD%00%22         | {"a":"ü\uFFFD\\u0000\\""}
-          charset=ISO-8859-1 | a=M%C3%BCller               | {"a":"Müller"}
-          charset=unknown    | a=1                         | {"a":"1"}
+          ''                 | a=Ã%BC&=&=2                 | {"a":"ü","":["","2"]}
+          charset=utf8       | a=M%C3%BCller               | {"a":"Müller"}
+          charset=ISO-8859-1 | a=1                         | {"a":"1"}
+          charset=ISO-8859-1 | payload=%7b%7d&a=%FC        | payload=%7b%7d&a=%FC
+          ''                 | payload={"a":"%c3%bc"}      | payload={"a":"%c3%bc"}
           """)
   void aFormInUtf8KeepsItsJson(String parameter, String form, String json) throws Exception {
     assertThat(decode(form(parameter), form)).isEqualTo(json);
@@ -55,6 +58,8 @@ class BodyDecoderTest {
           charset=ISO-8859-1     | a=M%FCller&%F6=ä | {"a":"Müller","ö":"ä"}
           CHARSET="windows-1252" | a=%80            | {"a":"€"}
           charset=Shift_JIS; q=1 | a=%83A           | {"a":"ア"}
+          charset=ISO-8859-1     | a=%C3%BC         | {"a":"Ã¼"}
+          charset=ISO-8859-1     | a=1&payload=%FC& | a=1&payload=%C3%BC&
           """)
   void anyOtherFormIsReadInItsCharset(String parameter, String form, String json) throws Exception {
     assertThat(decode(form(parameter), form)).isEqualToIgnoringNewLines(json);
@@ -72,17 +77,19 @@ class BodyDecoderTest {
       delimiter = '|',
       textBlock =
           """
-          ''                      | a=M%FCller  | charset
-          ''                      | a=Müller    | charset
-          ''                      | a%FC=1      | charset
-          charset=UTF-8           | a=%ED%A0%80 | charset
-          charset=UTF-8           | a=%C1%81    | charset
-          charset=US-ASCII        | a=%FC       | charset
-          charset=windows-1252    | a=%81       | charset
-          charset=windows-31j     | a=%87%90    | charset
-          charset=x-JISAutoDetect | a=%FC       | charset
-          charset=unknown         | a=%FC       | charset
+          ''                      | a=M%FCller  | UTF-8
+          ''                      | a=Müller    | UTF-8
+          ''                      | a%FC=1      | UTF-8
+          charset=UTF-8           | a=%ED%A0%80 | UTF-8
+          charset=UTF-8           | a=%C1%81    | UTF-8
+          charset=US-ASCII        | a=%C3%BC    | US-ASCII
+          charset=US-ASCII        | payload=%FC | US-ASCII
+          charset=windows-1252    | a=%81       | windows-1252
+          charset=windows-31j     | a=%87%90    | windows-31j
+          charset=x-JISAutoDetect | a=%FC       | x-JISAutoDetect
+          charset=unknown         | a=1         | unknown
           charset=-               | a=%FC       | charset
+          charset="a              | a=%FC       | charset
           ''                      | a=%+1       | %25
           ''                      | a=%-0       | %25
           ''                      | a=%4&b=1    | %25
