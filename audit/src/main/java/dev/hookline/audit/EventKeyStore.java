@@ -1,6 +1,5 @@
 package dev.hookline.audit;
 
-import dev.hookline.audit.LossDetector.Partition;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
 import java.util.List;
@@ -18,7 +17,7 @@ import java.util.UUID;
 final class EventKeyStore {
 
   /**
-   * Selects the keys and the events. A row is new if it was inserted after the {@link Partition}
+   * Selects the keys and the events. A row is new if it was inserted after the {@link MonthReading}
    * was read. A restored row keeps the block number that it had on another server, so the last
    * block in the name of its part limits that number.
    */
@@ -90,7 +89,7 @@ final class EventKeyStore {
   }
 
   /** Compares the events of the given months with their keys. Months that agree may be omitted. */
-  List<Difference> compare(List<Partition> months) {
+  List<Difference> compare(List<MonthReading> months) {
     return differingKeys(months).stream()
         .flatMap(
             keys -> clickHouse.list(Sql.of(COMPARE).with("keys", keys), Difference.class).stream())
@@ -101,7 +100,7 @@ final class EventKeyStore {
    * Adds a key for each stored event that has none. A restore from a backup can leave such events,
    * because it does not trigger the materialized view that writes the keys.
    */
-  void recordStored(List<Partition> months) {
+  void recordStored(List<MonthReading> months) {
     insert(months, "is_unrecorded", "0");
   }
 
@@ -109,11 +108,11 @@ final class EventKeyStore {
    * Accepts the loss of the vanished events in these months, so that they are no longer reported.
    * If such an event is stored again and vanishes again, that is a new loss.
    */
-  void acceptLost(List<Partition> months) {
+  void acceptLost(List<MonthReading> months) {
     insert(months, "is_lost", "writes");
   }
 
-  private void insert(List<Partition> months, String condition, String acceptedWrites) {
+  private void insert(List<MonthReading> months, String condition, String acceptedWrites) {
     for (Sql keys : differingKeys(months)) {
       clickHouse.execute(
           Sql.of(INSERT)
@@ -125,12 +124,12 @@ final class EventKeyStore {
   }
 
   /** Returns, for each month that differs, the query for the keys of its differing buckets. */
-  private List<Sql> differingKeys(List<Partition> months) {
+  private List<Sql> differingKeys(List<MonthReading> months) {
     Sql rows =
         Sql.of(ROWS)
-            .bind("months", months.stream().map(Partition::month).toList())
-            .bind("next_key_blocks", months.stream().map(Partition::nextKeyBlock).toList())
-            .bind("next_event_blocks", months.stream().map(Partition::nextEventBlock).toList());
+            .bind("months", months.stream().map(MonthReading::month).toList())
+            .bind("next_key_blocks", months.stream().map(MonthReading::nextKeyBlock).toList())
+            .bind("next_event_blocks", months.stream().map(MonthReading::nextEventBlock).toList());
     // The sums do without FINAL, because a repeated key can only make its bucket differ.
     Sql sums =
         Sql.of(DIFFERING_BUCKETS)

@@ -9,7 +9,6 @@ import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.status.StoredLosses;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -65,23 +64,6 @@ public final class LossDetector {
       FULL JOIN (SELECT * FROM loss_checks FINAL) AS last USING (month)
       ORDER BY last.checked_at, month SETTINGS join_use_nulls = 0""";
 
-  /**
-   * One reading of a month's parts.
-   *
-   * @param surplus how many more rows of events than of keys were added since the last comparison
-   */
-  record Partition(
-      long month,
-      long eventRows,
-      long keyRows,
-      long lastDelete,
-      long nextEventBlock,
-      long nextKeyBlock,
-      long surplus,
-      boolean hasChanged,
-      boolean isDue,
-      Instant readAt) {}
-
   private final ClickHouseClient clickHouse;
   private final EventKeyStore keys;
   private final DetachedPartTracker detachedParts;
@@ -99,8 +81,8 @@ public final class LossDetector {
    * all known losses.
    */
   public StoredLosses check() {
-    List<Partition> partitions = settledPartitions();
-    Optional<Partition> due = partitions.stream().filter(Partition::isDue).findFirst();
+    List<MonthReading> partitions = settledPartitions();
+    Optional<MonthReading> due = partitions.stream().filter(MonthReading::isDue).findFirst();
     return checkMonths(
         partitions.stream()
             .filter(month -> month.hasChanged() || due.equals(Optional.of(month)))
@@ -143,12 +125,12 @@ public final class LossDetector {
     return open;
   }
 
-  private StoredLosses checkMonths(List<Partition> months) {
+  private StoredLosses checkMonths(List<MonthReading> months) {
     detachedParts.check();
-    List<Partition> withUnrecorded = compareAndStore(months);
+    List<MonthReading> withUnrecorded = compareAndStore(months);
     if (!withUnrecorded.isEmpty()) {
       keys.recordStored(withUnrecorded);
-      compareAndStore(settledPartitions(withUnrecorded.stream().map(Partition::month).toList()));
+      compareAndStore(settledPartitions(withUnrecorded.stream().map(MonthReading::month).toList()));
     }
     return StoredLosses.read(clickHouse);
   }
@@ -158,15 +140,15 @@ public final class LossDetector {
    * loss_checks}. Returns the months that have events without a key. The stored row counts are from
    * before the comparison, so the next check notices a loss during it.
    */
-  private List<Partition> compareAndStore(List<Partition> partitions) {
+  private List<MonthReading> compareAndStore(List<MonthReading> partitions) {
     if (partitions.isEmpty()) {
       return List.of();
     }
     Map<Long, Difference> differences = new HashMap<>();
     keys.compare(partitions).forEach(found -> differences.put(found.month(), found));
-    List<Partition> withUnrecorded = new ArrayList<>();
+    List<MonthReading> withUnrecorded = new ArrayList<>();
     StringBuilder rows = new StringBuilder();
-    for (Partition partition : partitions) {
+    for (MonthReading partition : partitions) {
       long month = partition.month();
       Difference found = differences.getOrDefault(month, new Difference(month, 0, 0, 0));
       if (found.unrecorded() > 0) {
@@ -190,8 +172,8 @@ public final class LossDetector {
     return withUnrecorded;
   }
 
-  private List<Partition> partitions() {
-    return clickHouse.list(Sql.of(PARTITIONS), Partition.class);
+  private List<MonthReading> partitions() {
+    return clickHouse.list(Sql.of(PARTITIONS), MonthReading.class);
   }
 
   /**
@@ -199,11 +181,11 @@ public final class LossDetector {
    * its keys, so it shows as a surplus that soon goes away, and the lowest reading is the true one.
    * A surplus that stays, as after a restore, is a change.
    */
-  private List<Partition> settledPartitions() {
-    Map<Long, Partition> lowest = new LinkedHashMap<>();
+  private List<MonthReading> settledPartitions() {
+    Map<Long, MonthReading> lowest = new LinkedHashMap<>();
     for (int reading = 1; ; reading++) {
-      for (Partition now : partitions()) {
-        lowest.merge(now.month(), now, BinaryOperator.minBy(comparingLong(Partition::surplus)));
+      for (MonthReading now : partitions()) {
+        lowest.merge(now.month(), now, BinaryOperator.minBy(comparingLong(MonthReading::surplus)));
       }
       if (reading == MAX_READINGS
           || lowest.values().stream().allMatch(month -> month.surplus() <= 0)) {
@@ -213,7 +195,7 @@ public final class LossDetector {
     }
   }
 
-  private List<Partition> settledPartitions(List<Long> months) {
+  private List<MonthReading> settledPartitions(List<Long> months) {
     return settledPartitions().stream().filter(found -> months.contains(found.month())).toList();
   }
 }

@@ -8,7 +8,7 @@ import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Replicas;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.clients.clickhouse.SqlTemplate;
-import dev.hookline.clients.clickhouse.WatchedMutation;
+import dev.hookline.clients.clickhouse.MutationRunner;
 import dev.hookline.schema.internal.ClusterCheck;
 import dev.hookline.schema.internal.MigrationClient;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
@@ -195,7 +195,7 @@ class ReplicatedIT {
         in("plain"), "t", "all", "n IN (SELECT number * 2 FROM numbers(6000))", "");
 
     assertThat(run("SELECT count(), sum(n % 2) FROM plain.t")).isEqualTo("6000\t6000");
-    assertThat(run("SELECT count(), countIf(command LIKE '%SELECT%') FROM system.mutations"))
+    assertThat(run("SELECT count(), countIf(command LIKE '%SELECT%') FROM system.mutations WHERE table = 't'"))
         .isEqualTo("2\t0");
   }
 
@@ -207,14 +207,36 @@ class ReplicatedIT {
       run("SYSTEM STOP MERGES plain.stalled");
       // So the part is pending, however late the watched statement arrives.
       run("ALTER TABLE plain.stalled DELETE WHERE n = 2 SETTINGS mutations_sync = 0");
-      Sql delete = Sql.of("ALTER TABLE stalled DELETE WHERE n = 1 SETTINGS mutations_sync = 2");
-      ClickHouseClient writer = in("plain").withTimeout(Duration.ofMinutes(1));
+      MutationRunner runner =
+          new MutationRunner(in("plain"), "stalled").withMaxIdle(Duration.ofSeconds(1));
 
-      assertThatThrownBy(
-              () -> WatchedMutation.run(writer, "stalled", delete, Duration.ofSeconds(1)))
+      assertThatThrownBy(() -> runner.delete(Sql.of("n = 1")))
           .hasMessageContainingAll("all_1_1_0", "SYSTEM RESTART REPLICA plain.stalled");
     } finally {
       run("DROP TABLE plain.stalled");
+    }
+  }
+
+  @Test
+  void oneMutationCoversSeveralPartitionsAndOnlyOurOwnFailureIsKilled() {
+    run("CREATE TABLE plain.months (n UInt8) ENGINE = MergeTree PARTITION BY n ORDER BY n");
+    run("INSERT INTO plain.months VALUES (1), (2), (3)");
+    MutationRunner runner = new MutationRunner(in("plain"), "months");
+    String mutations = "SELECT count() FROM system.mutations WHERE table = 'months'";
+    try {
+      assertThatThrownBy(() -> runner.delete(Sql.of("throwIf(n = 3, 'broken')")))
+          .hasMessageContaining("broken");
+      assertThat(run(mutations)).isEqualTo("0");
+
+      runner.in(List.of("1", "3")).delete(Sql.of("true"));
+      assertThat(run("SELECT n FROM plain.months")).isEqualTo("2");
+      assertThat(run(mutations)).isEqualTo("1");
+
+      run("ALTER TABLE plain.months DELETE WHERE throwIf(n = 2) SETTINGS mutations_sync = 0");
+      assertThatThrownBy(() -> runner.delete(Sql.of("true"))).hasMessageContaining("keeps failing");
+      assertThat(run(mutations)).isEqualTo("2");
+    } finally {
+      run("DROP TABLE plain.months");
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.hookline.worker;
 
+import dev.hookline.clients.clickhouse.MutationRunner;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Literals;
@@ -30,21 +31,6 @@ final class PayloadRetentionTask implements PeriodicTask {
   private static final String REJECT_TIME =
       "if(toUnixTimestamp64Milli(received_at) = 0, UUIDv7ToDateTime(ingest_block, 'UTC'), received_at)";
 
-  private static final String FIND_EXPIRED =
-      """
-      SELECT 1 FROM {table:Identifier}
-      WHERE payload_expired = 0 AND ${time} < {cutoff:DateTime64(3, 'UTC')} AND ${deletable} LIMIT 1""";
-  private static final String DELETE_EXPIRED =
-      """
-      ALTER TABLE {table:Identifier} UPDATE payload = ${null}, payload_expired = 1
-      WHERE payload_expired = 0 AND ${time} < {cutoff:DateTime64(3, 'UTC')} AND ${deletable}""";
-  private static final String UNFINISHED_DELETIONS =
-      """
-      SELECT latest_fail_reason FROM system.mutations
-      WHERE database = currentDatabase() AND table = {table:String} AND NOT is_done
-          AND position(command, 'payload_expired = 1') > 0
-      ORDER BY latest_fail_reason DESC""";
-
   private final ClickHouseClient writer;
   private final ErasureService erasures;
   private final Duration retention;
@@ -58,7 +44,6 @@ final class PayloadRetentionTask implements PeriodicTask {
     this.clock = clock;
   }
 
-  /** Starts the deletions. ClickHouse finishes them in the background, also after a restart. */
   @Override
   public void runOnce() {
     // The earlier of two clocks, so that one wrong clock deletes nothing early.
@@ -66,12 +51,13 @@ final class PayloadRetentionTask implements PeriodicTask {
     Instant now = Collections.min(List.of(clock.instant(), serverTime));
     // Whole days, because a mutation rewrites all payloads of each part that it changes.
     Instant cutoff = now.minus(retention).truncatedTo(ChronoUnit.DAYS);
-    Sql all = Sql.of("true");
-    if (isDue("rejected_events", REJECT_TIME, cutoff, all)) {
-      writer.execute(statement(DELETE_EXPIRED, "rejected_events", REJECT_TIME, cutoff, all));
+    Sql rejects = expired(REJECT_TIME, cutoff);
+    if (has("rejected_events", rejects)) {
+      deletePayloads("rejected_events", rejects);
     }
-    if (isDue(EVENTS, "received_at", cutoff, all)) {
-      expireEvents(cutoff);
+    Sql events = expired("received_at", cutoff);
+    if (has(EVENTS, events)) {
+      expireEvents(events);
     }
   }
 
@@ -79,14 +65,15 @@ final class PayloadRetentionTask implements PeriodicTask {
    * First does what needs the expiring payloads: it gives the users' tables their rows, and applies
    * the erasures, which a restore or a replay may have undone.
    */
-  private void expireEvents(Instant cutoff) {
-    Sql expiring =
-        Sql.of("payload_expired = 0 AND received_at < {cutoff:DateTime64(3, 'UTC')}")
-            .bind("cutoff", cutoff);
+  private void expireEvents(Sql expiring) {
     TableErasure.Expiry expiry = new TableErasure(writer, warning -> {}).prepareExpiry(expiring);
-    if (isDue(EVENTS, "received_at", cutoff, expiry.deletable())) {
+    Sql deletable =
+        Sql.of("${expiring} AND ${deletable}")
+            .with("expiring", expiring)
+            .with("deletable", expiry.deletable());
+    if (has(EVENTS, deletable)) {
       erasures.sweepEvents(expiring);
-      writer.execute(statement(DELETE_EXPIRED, EVENTS, "received_at", cutoff, expiry.deletable()));
+      deletePayloads(EVENTS, deletable);
     }
     if (!expiry.failures().isEmpty()) {
       throw HooklineException.error(
@@ -99,29 +86,18 @@ final class PayloadRetentionTask implements PeriodicTask {
     erasures.close();
   }
 
-  private boolean isDue(String table, String time, Instant cutoff, Sql deletable) {
-    return !isRunning(table)
-        && !writer.text(statement(FIND_EXPIRED, table, time, cutoff, deletable), "TSV").isEmpty();
-  }
-
-  private static Sql statement(
-      String text, String table, String time, Instant cutoff, Sql deletable) {
-    return Sql.of(text)
-        .with("null", Literals.NULL_TEXT)
-        .with("time", time)
-        .with("deletable", deletable)
-        .bind("table", table)
+  private static Sql expired(String time, Instant cutoff) {
+    return Sql.of("payload_expired = 0 AND " + time + " < {cutoff:DateTime64(3, 'UTC')}")
         .bind("cutoff", cutoff);
   }
 
-  /** Returns whether an earlier deletion, of any worker, is unfinished. */
-  private boolean isRunning(String table) {
-    List<String> failures = writer.strings(Sql.of(UNFINISHED_DELETIONS).bind("table", table));
-    if (!failures.isEmpty() && !failures.get(0).isEmpty()) {
-      throw HooklineException.error(
-          "ClickHouse cannot delete the old payloads of %s, and keeps trying: %s"
-              .formatted(table, failures.get(0).lines().findFirst().orElse("")));
-    }
-    return !failures.isEmpty();
+  private boolean has(String table, Sql rows) {
+    Sql any = Sql.of("SELECT 1 FROM " + table + " WHERE ${rows} LIMIT 1").with("rows", rows);
+    return !writer.text(any, "TSV").isEmpty();
+  }
+
+  private void deletePayloads(String table, Sql rows) {
+    new MutationRunner(writer, table)
+        .update(Sql.of("payload = " + Literals.NULL_TEXT + ", payload_expired = 1"), rows);
   }
 }

@@ -19,7 +19,6 @@ public final class Replicas {
   private static final int MAX_HASHES = 3_000;
 
   private static final Duration INSERT_TIMEOUT = Duration.ofMinutes(1);
-  private static final Duration MAX_MUTATION_IDLE = Duration.ofMinutes(2);
   private static final Pattern REPLICATED =
       Pattern.compile("^Replicated(\\w+\\()'[^']*', '[^']*'(?:, )?");
 
@@ -56,15 +55,6 @@ public final class Replicas {
                 .formatted(quote(name), quote(table), localEngine, uniqueParts)));
   }
 
-  /** Runs a synchronous mutation. On a replicated table, it fails if the mutation stalls. */
-  public static void mutate(ClickHouseClient writer, String table, Sql mutation) {
-    if (engine(writer, table).startsWith("Replicated")) {
-      WatchedMutation.run(writer, table, mutation, MAX_MUTATION_IDLE);
-    } else {
-      writer.execute(mutation);
-    }
-  }
-
   /**
    * Deletes rows, and waits for all replicas. Idempotent.
    *
@@ -75,7 +65,7 @@ public final class Replicas {
     if (engine(writer, table).startsWith("Replicated")) {
       deleteByHash(writer, table, "", condition, "");
     } else {
-      writer.execute(mutation(table, "", condition));
+      new MutationRunner(writer, table).delete(Sql.of(condition));
     }
   }
 
@@ -97,15 +87,15 @@ public final class Replicas {
                 ORDER BY _row_hash LIMIT {limit:UInt32}"""
                     .formatted(hash, quote(table), condition))
             .bind("limit", MAX_HASHES);
-    Sql delete =
-        mutation(
-                table,
-                partitionId,
-                hash + " IN {hashes:Array(String)} AND isNotNull({label:String})")
+    MutationRunner runner =
+        new MutationRunner(writer, table)
+            .in(partitionId.isEmpty() ? List.of() : List.of(partitionId));
+    Sql rows =
+        Sql.of(hash + " IN {hashes:Array(String)} AND isNotNull({label:String})")
             .bind("label", label);
     List<String> hashes = writer.strings(nextHashes.bind("after", ""));
     while (!hashes.isEmpty()) {
-      mutate(writer, table, delete.bind("hashes", hashes));
+      runner.delete(rows.bind("hashes", hashes));
       if (hashes.size() < MAX_HASHES) {
         return;
       }
@@ -150,12 +140,6 @@ public final class Replicas {
     return client.strings(columns).stream()
         .map(Replicas::quote)
         .collect(Collectors.joining(", ", "hex(sipHash128(toString(tuple(", "))))"));
-  }
-
-  private static Sql mutation(String table, String partitionId, String condition) {
-    String scope = partitionId.isEmpty() ? "" : "IN PARTITION ID {partition:String}";
-    String delete = "ALTER TABLE %s DELETE %s WHERE %s SETTINGS mutations_sync = 2";
-    return Sql.of(delete.formatted(quote(table), scope, condition)).bind("partition", partitionId);
   }
 
   private static String engine(ClickHouseClient client, String table) {

@@ -1,5 +1,6 @@
 package dev.hookline.maintenance.erasure;
 
+import dev.hookline.clients.clickhouse.MutationRunner;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.ClickHouseException;
@@ -146,30 +147,14 @@ final class PartitionMutation {
         newValues(columns).entrySet().stream()
             .map(column -> MergeTreeTable.quote(column.getKey()) + " = " + column.getValue())
             .collect(Collectors.joining(", "));
-    try {
-      writer.execute(
-          rows.bind(
-                  "ALTER TABLE %s UPDATE %s IN PARTITION ID {partition:String} WHERE %s AND (%s) AND isNotNull({label:String}) SETTINGS mutations_sync = 2"
-                      .formatted(
-                          rows.table().quoted(),
-                          assignments,
-                          rows.condition(),
-                          hasOldValue(columns)))
-              .bind("label", rows.mutationLabel()));
-    } catch (ClickHouseException e) {
-      if (e.isRejected()) {
-        // Kills the failed mutation, which the server would retry forever, blocking later ones.
-        writer.execute(
-            Sql.of(
-                    "KILL MUTATION WHERE database = {database:String} AND position(command, {table:String}) > 0")
-                .bind("database", writer.database())
-                .bind("table", valuesTable));
-      }
-      throw HooklineException.error(
-          "ClickHouse has not changed %s; see system.mutations, and run the command again: %s"
-              .formatted(rows.table().name(), e.getMessage()),
-          e);
-    }
+    Sql changed =
+        rows.bind(
+                "%s AND (%s) AND isNotNull({label:String})"
+                    .formatted(rows.condition(), hasOldValue(columns)))
+            .bind("label", rows.mutationLabel());
+    new MutationRunner(writer, rows.table().name())
+        .in(List.of(rows.partition()))
+        .update(Sql.of(assignments), changed);
   }
 
   /** Returns an SQL expression for the new value of each column, by the column's name. */

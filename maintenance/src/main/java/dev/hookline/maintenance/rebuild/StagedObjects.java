@@ -1,5 +1,6 @@
 package dev.hookline.maintenance.rebuild;
 
+import dev.hookline.clients.clickhouse.MutationRunner;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Replicas;
 import dev.hookline.clients.clickhouse.Sql;
@@ -49,11 +50,7 @@ final class StagedObjects {
   void create() {
     StagingTables.dropAllRuns(writer, COMMAND);
     // A mutation that reads a dropped table would be retried for ever.
-    writer.execute(
-        Sql.of(
-                "KILL MUTATION WHERE database = {database:String} AND match(command, {tables:String})")
-            .bind("database", writer.database())
-            .bind("tables", StagingTables.anyPrefix(COMMAND)));
+    MutationRunner.killMatching(writer, StagingTables.anyPrefix(COMMAND));
     String settings = TableSync.settingsClause(writer, SETTINGS);
     run(
         """

@@ -1,5 +1,6 @@
 package dev.hookline.maintenance.recovery;
 
+import dev.hookline.clients.clickhouse.MutationRunner;
 import dev.hookline.audit.TruncatedRowFinder;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Literals;
@@ -85,11 +86,6 @@ final class TruncationRepair {
   private static final String DECISION_KEY =
       "topic, topic_id, kafka_partition, kafka_offset, reason, event_id";
 
-  private static final String MARK_EVENTS =
-      """
-      ALTER TABLE normalized_events UPDATE topic_id = concat(topic_id, '@truncated')
-      WHERE ${is_lost} SETTINGS mutations_sync = 2""";
-
   private final ClickHouseClient writer;
   private final WebhookLog log;
   private final Instant now;
@@ -173,7 +169,8 @@ final class TruncationRepair {
     String isLost =
         "kafka_offset >= %d AND %s IN %s"
             .formatted(rows.get(0).offset(), TruncatedRowFinder.HASH_SQL, Literals.of(hashes));
-    Replicas.mutate(writer, "normalized_events", Sql.of(MARK_EVENTS).with("is_lost", isLost));
+    new MutationRunner(writer, "normalized_events")
+        .update(Sql.of("topic_id = concat(topic_id, '@truncated')"), Sql.of(isLost));
     moveRejects(isLost);
   }
 

@@ -4,7 +4,7 @@ import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Literals;
 import dev.hookline.clients.clickhouse.Sql;
-import dev.hookline.clients.clickhouse.WatchedMutation;
+import dev.hookline.clients.clickhouse.MutationRunner;
 import dev.hookline.tables.ErasureScope;
 import dev.hookline.tables.typed.TypedRowSearch.Cell;
 import dev.hookline.tables.typed.TypedRowSearch.Match;
@@ -31,8 +31,6 @@ public final class TypedRowEraser {
   /** The ids of one mutation must fit into one bound value, which is at most 128 KiB. */
   private static final int MAX_IDS = 1_000;
 
-  private static final Duration MUTATION_TIMEOUT = Duration.ofHours(1);
-  private static final Duration MAX_MUTATION_IDLE = Duration.ofMinutes(2);
   private static final Pattern ERASABLE_TYPE = Pattern.compile("String|U?Int|Float|Decimal|Date$");
 
   private static final String HAS_HASH = "hex(sipHash128(${row_key})) IN {hashes:Array(String)}";
@@ -55,15 +53,6 @@ public final class TypedRowEraser {
       SELECT hex(sipHash128(${event_key})) AS hash FROM normalized_events
       WHERE _partition_id = {partition:String} AND ${sources} AND hash IN {hashes:Array(String)}
       GROUP BY hash HAVING countIf(erased OR payload.null) = 0""";
-
-  private static final String FAILED_MUTATIONS =
-      """
-      SELECT mutation_id FROM system.mutations
-      WHERE database = currentDatabase() AND table = {name:String} AND NOT is_done AND latest_fail_reason != ''""";
-
-  /** Each replica runs a mutation by itself, so it must not read another table. */
-  private static final String UPDATE =
-      "ALTER TABLE ${table} UPDATE ${assignments} IN PARTITION ID {partition:String} WHERE ${rows} SETTINGS mutations_sync = 2";
 
   /** A number is named by its {@link Cell}, because ClickHouse keeps the text of a mutation. */
   private static final String IS_CELL =
@@ -212,19 +201,10 @@ public final class TypedRowEraser {
   }
 
   private void update(Sql assignments, Sql rows) {
-    // ClickHouse retries a failed mutation for ever, so each sweep would queue another behind it.
-    List<String> failed = writer.strings(Sql.of(FAILED_MUTATIONS).bind("name", table.storedName()));
-    if (!failed.isEmpty()) {
-      throw HooklineException.error(
-          failed.get(0)
-              + " keeps failing; see system.mutations, and remove its cause or run KILL MUTATION");
-    }
     beforeChange.run();
-    WatchedMutation.run(
-        writer.withTimeout(MUTATION_TIMEOUT),
-        table.storedName(),
-        complete(Sql.of(UPDATE).with("assignments", assignments).with("rows", rows)),
-        MAX_MUTATION_IDLE);
+    new MutationRunner(writer, table.storedName())
+        .in(List.of(partition))
+        .update(complete(assignments), complete(rows));
   }
 
   private Sql complete(Sql statement) {
