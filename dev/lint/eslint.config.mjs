@@ -1,10 +1,13 @@
 import js from "@eslint/js";
 import globals from "globals";
 
+const WEB = "**/src/main/resources/web/**/*.js";
+
 export default [
   js.configs.recommended,
+  { files: [WEB], languageOptions: { globals: { ...globals.browser, echarts: "readonly" } } },
+  { ignores: [WEB], languageOptions: { globals: globals.node } },
   {
-    languageOptions: { globals: { ...globals.browser, echarts: "readonly" } },
     rules: {
       eqeqeq: ["error", "always", { null: "ignore" }],
       curly: ["error", "multi-line"],
@@ -15,10 +18,25 @@ export default [
       "no-var": "error",
       "prefer-const": "error",
       // Browser globals with these names would hide a missing variable.
-      "no-restricted-globals": ["error", "close", "event", "length", "name", "open", "parent", "status", "top"],
+      "no-restricted-globals": [
+        "error",
+        "close",
+        "event",
+        "length",
+        "name",
+        "open",
+        "parent",
+        "status",
+        "top",
+      ],
       // Text from a payload must never be parsed as HTML.
-      "no-restricted-properties": ["error", ...["innerHTML", "outerHTML", "insertAdjacentHTML"]
-        .map((property) => ({ property, message: "Use element() from dom.js." }))],
+      "no-restricted-properties": [
+        "error",
+        ...["innerHTML", "outerHTML", "insertAdjacentHTML"].map((property) => ({
+          property,
+          message: "Use element() from dom.js.",
+        })),
+      ],
     },
   },
 ];

@@ -4,10 +4,23 @@ const [library, url, secret, timestamp] = process.argv.slice(2);
 const stripe = require(library);
 
 async function post(pendingWebhooks, signingSecret) {
-  const event = { id: "evt_live", created: 1772359200, note: "Café ☕", pending_webhooks: pendingWebhooks, type: "invoice.paid" };
+  const event = {
+    id: "evt_live",
+    created: 1772359200,
+    note: "Café ☕",
+    pending_webhooks: pendingWebhooks,
+    type: "invoice.paid",
+  };
   const payload = JSON.stringify(event, null, 2);
-  const signature = stripe.webhooks.generateTestHeaderString({ payload, secret: signingSecret, timestamp: Number(timestamp) });
-  const headers = { "Content-Type": "application/json; charset=utf-8", "Stripe-Signature": signature };
+  const signature = stripe.webhooks.generateTestHeaderString({
+    payload,
+    secret: signingSecret,
+    timestamp: Number(timestamp),
+  });
+  const headers = {
+    "Content-Type": "application/json; charset=utf-8",
+    "Stripe-Signature": signature,
+  };
   const response = await fetch(url, { method: "POST", headers, body: payload });
   console.log(response.status, (await response.json()).outcome ?? "refused");
 }

@@ -13,9 +13,16 @@ const order = (n) => ({ userId: "u1", event: "Order Paid", properties: { n } });
 /** This SDK only encodes events, so the retry is ours. */
 async function postCloudEvents(url, mode, encode) {
   const { CloudEvent, HTTP } = load("cloudevents");
-  const events = NUMBERS.map((n) => new CloudEvent({ source: "/" + mode, type: "paid", ...(n % 2 && { data: { n } }) }));
+  const events = NUMBERS.map(
+    (n) => new CloudEvent({ source: "/" + mode, type: "paid", ...(n % 2 && { data: { n } }) }),
+  );
   for (const { headers, body } of encode(events, HTTP)) {
-    const post = () => fetch(url, { method: "POST", headers: { ...headers, authorization: `Bearer ${token}` }, body });
+    const post = () =>
+      fetch(url, {
+        method: "POST",
+        headers: { ...headers, authorization: `Bearer ${token}` },
+        body,
+      });
     await post().catch(post);
   }
 }
@@ -23,19 +30,35 @@ async function postCloudEvents(url, mode, encode) {
 const SENDERS = {
   async segment(url, fail) {
     const { Analytics } = load("@segment/analytics-node");
-    const client = new Analytics({ writeKey: token, host: url + "/", path: "v1/batch", flushAt: 10 });
+    const client = new Analytics({
+      writeKey: token,
+      host: url + "/",
+      path: "v1/batch",
+      flushAt: 10,
+    });
     client.on("error", (error) => fail(error.reason));
     NUMBERS.forEach((n) => client.track(order(n)));
     await client.closeAndFlush({ timeout: 120_000 });
   },
   async rudderstack(url, fail) {
     const Analytics = load("@rudderstack/rudder-sdk-node");
-    const client = new Analytics(token, { dataPlaneUrl: url, flushAt: 10, flushInterval: 500, logLevel: "off", errorHandler: fail });
+    const client = new Analytics(token, {
+      dataPlaneUrl: url,
+      flushAt: 10,
+      flushInterval: 500,
+      logLevel: "off",
+      errorHandler: fail,
+    });
     await Promise.all(NUMBERS.map((n) => new Promise((done) => client.track(order(n), done))));
   },
   async posthog(url, fail) {
     const { PostHog } = load("posthog-node");
-    const client = new PostHog(token, { host: url, flushAt: 10, maxBatchSize: 10, fetchRetryDelay: 300 });
+    const client = new PostHog(token, {
+      host: url,
+      flushAt: 10,
+      maxBatchSize: 10,
+      fetchRetryDelay: 300,
+    });
     client.on("error", fail);
     NUMBERS.forEach((n) => client.capture({ distinctId: "u1", event: "paid", properties: { n } }));
     await client.shutdown(120_000);
@@ -60,8 +83,10 @@ const SENDERS = {
     }
     while (sent < NUMBERS.length) await tracker.flush().then(() => sleep(200));
   },
-  "cloudevents binary": (url) => postCloudEvents(url, "binary", (events, HTTP) => events.map(HTTP.binary)),
-  "cloudevents structured": (url) => postCloudEvents(url, "structured", (events, HTTP) => events.map(HTTP.structured)),
+  "cloudevents binary": (url) =>
+    postCloudEvents(url, "binary", (events, HTTP) => events.map(HTTP.binary)),
+  "cloudevents structured": (url) =>
+    postCloudEvents(url, "structured", (events, HTTP) => events.map(HTTP.structured)),
   "cloudevents batch": (url) =>
     postCloudEvents(url, "batch", (events) =>
       [0, 10, 20].map((start) => ({
@@ -76,7 +101,14 @@ async function run([name, send]) {
   let requests = 0;
   const proxy = http.createServer((request, response) => {
     const isDropped = [1, 3].includes(++requests);
-    const options = { host: "127.0.0.1", port, path: request.url, method: request.method, headers: request.headers, agent: false };
+    const options = {
+      host: "127.0.0.1",
+      port,
+      path: request.url,
+      method: request.method,
+      headers: request.headers,
+      agent: false,
+    };
     const forwarded = http.request(options, (answer) => {
       if (answer.statusCode !== 200) problems.push(answer.statusCode);
       if (isDropped) request.socket.destroy();
