@@ -483,7 +483,7 @@
                       <includeTestCode>false</includeTestCode>
                       <reason>These libraries do no I/O.</reason>
                       <basePackages><basePackage>dev.hookline.contract.**</basePackage><basePackage>dev.hookline.model.**</basePackage><basePackage>dev.hookline.facts.**</basePackage><basePackage>dev.hookline.config.**</basePackage><basePackage>dev.hookline.provider.**</basePackage><basePackage>dev.hookline.secrets.**</basePackage></basePackages>
-                      <bannedImports><bannedImport>org.apache.kafka.**</bannedImport><bannedImport>org.apache.flink.**</bannedImport><bannedImport>com.clickhouse.**</bannedImport><bannedImport>io.javalin.**</bannedImport><bannedImport>redis.clients.**</bannedImport><bannedImport>java.net.http.**</bannedImport><bannedImport>org.apache.hc.**</bannedImport><bannedImport>java.sql.**</bannedImport><bannedImport>org.eclipse.jgit.**</bannedImport></bannedImports>
+                      <bannedImports><bannedImport>org.apache.kafka.**</bannedImport><bannedImport>org.apache.flink.**</bannedImport><bannedImport>com.clickhouse.**</bannedImport><bannedImport>io.javalin.**</bannedImport><bannedImport>redis.clients.**</bannedImport><bannedImport>org.apache.hc.**</bannedImport><bannedImport>java.sql.**</bannedImport><bannedImport>org.eclipse.jgit.**</bannedImport></bannedImports>
                     </RestrictImports>
                     <RestrictImports>
                       <reason>The facts are a pure function of the objects and the catalog.</reason>
@@ -508,13 +508,26 @@
                       <includeTestCode>false</includeTestCode>
                       <reason>The job reads Kafka, and writes through the sink.</reason>
                       <basePackages><basePackage>dev.hookline.jobs.**</basePackage></basePackages>
-                      <bannedImports><bannedImport>io.javalin.**</bannedImport><bannedImport>redis.clients.**</bannedImport><bannedImport>java.net.http.**</bannedImport><bannedImport>org.apache.hc.**</bannedImport></bannedImports>
+                      <bannedImports><bannedImport>io.javalin.**</bannedImport><bannedImport>redis.clients.**</bannedImport><bannedImport>org.apache.hc.**</bannedImport></bannedImports>
                     </RestrictImports>
                     <RestrictImports>
                       <includeTestCode>false</includeTestCode>
                       <reason>Use dev.hookline.clients to reach Flink and ClickHouse. Other modules' internals are private.</reason>
                       <basePackages><basePackage>dev.hookline.maintenance.**</basePackage><basePackage>dev.hookline.tables.**</basePackage><basePackage>dev.hookline.status.**</basePackage><basePackage>dev.hookline.panels.**</basePackage><basePackage>dev.hookline.reports.**</basePackage><basePackage>dev.hookline.alerts.**</basePackage><basePackage>dev.hookline.audit.**</basePackage><basePackage>dev.hookline.factstore.**</basePackage><basePackage>dev.hookline.findings.**</basePackage><basePackage>dev.hookline.importer.**</basePackage><basePackage>dev.hookline.reconciler.**</basePackage><basePackage>dev.hookline.worker.**</basePackage><basePackage>dev.hookline.console.**</basePackage><basePackage>dev.hookline.cli.**</basePackage><basePackage>dev.hookline.standalone.supervisor.**</basePackage><basePackage>dev.hookline.simulator.**</basePackage></basePackages>
                       <bannedImports><bannedImport>org.apache.flink.**</bannedImport><bannedImport>com.clickhouse.**</bannedImport><bannedImport>redis.clients.**</bannedImport><bannedImport>dev.hookline.schema.internal.**</bannedImport></bannedImports>
+                    </RestrictImports>
+                    <RestrictImports>
+                      <includeTestCode>false</includeTestCode>
+                      <reason>Use dev.hookline.clients.Http: see docs/adr/0008-libraries.md.</reason>
+                      <!-- The module of EmbeddedClickHouse cannot depend on common, whose tests use it. -->
+                      <exclusions><exclusion>dev.hookline.sink.**</exclusion><exclusion>dev.hookline.testsupport.**</exclusion><exclusion>dev.hookline.bench.**</exclusion><exclusion>dev.hookline.chaos.**</exclusion><exclusion>dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse</exclusion></exclusions>
+                      <bannedImports><bannedImport>java.net.http.**</bannedImport><bannedImport>java.net.HttpURLConnection</bannedImport></bannedImports>
+                    </RestrictImports>
+                    <RestrictImports>
+                      <includeTestCode>false</includeTestCode>
+                      <reason>Nothing that ships depends on dev/ or on the chaos suite.</reason>
+                      <exclusions><exclusion>dev.hookline.testsupport.**</exclusion><exclusion>dev.hookline.bench.**</exclusion><exclusion>dev.hookline.chaos.**</exclusion></exclusions>
+                      <bannedImports><bannedImport>dev.hookline.testsupport.**</bannedImport><bannedImport>dev.hookline.bench.**</bannedImport><bannedImport>dev.hookline.chaos.**</bannedImport></bannedImports>
                     </RestrictImports>
                     <RestrictImports>
                       <reason>These are another library's private copies: they change without notice.</reason>

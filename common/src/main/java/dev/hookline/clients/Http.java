@@ -32,8 +32,8 @@ import org.apache.hc.core5.util.TimeValue;
 import org.apache.hc.core5.util.Timeout;
 
 /**
- * Sends HTTP requests over one connection pool that the whole JVM shares. It does not follow
- * redirects or retry. Thread-safe.
+ * Sends HTTP requests over connection pools that the whole JVM shares. It does not follow redirects
+ * or retry. Thread-safe.
  *
  * <p>It uses Apache HttpClient, because the timeout of the JDK's client does not cover the body.
  */
@@ -41,27 +41,16 @@ public final class Http {
 
   private static final Timeout CONNECT_TIMEOUT = Timeout.ofSeconds(3);
   private static final int MAX_CONNECTIONS = 64;
+  private static final int MAX_REMOTE_CONNECTIONS = 4096; // simulated senders must not queue
   private static final int MAX_TEXT_BYTES = 4 << 20;
   private static final int MAX_REMOTE_BYTES = 64 << 20;
 
-  private static final PoolingHttpClientConnectionManager POOL =
-      PoolingHttpClientConnectionManagerBuilder.create()
-          .setTlsSocketStrategy(HttpCredentials::startTls)
-          .setMaxConnPerRoute(MAX_CONNECTIONS)
-          .setMaxConnTotal(4 * MAX_CONNECTIONS)
-          .setDefaultConnectionConfig(
-              ConnectionConfig.custom()
-                  .setConnectTimeout(CONNECT_TIMEOUT)
-                  // bounds the TLS handshake
-                  .setSocketTimeout(Timeout.ofSeconds(10))
-                  // Validates a pooled connection before reuse, as the server may have restarted.
-                  .setValidateAfterInactivity(TimeValue.ofMilliseconds(1))
-                  .build())
-          .build();
-
-  private static final CloseableHttpClient DIRECT = builder().build();
+  private static final PoolingHttpClientConnectionManager POOL = pool(MAX_CONNECTIONS);
+  private static final PoolingHttpClientConnectionManager REMOTE_POOL =
+      pool(MAX_REMOTE_CONNECTIONS);
+  private static final CloseableHttpClient DIRECT = builder(POOL).build();
   private static final CloseableHttpClient PROXY_AWARE =
-      builder().setRoutePlanner(new SystemDefaultRoutePlanner(null)).build();
+      builder(REMOTE_POOL).setRoutePlanner(new SystemDefaultRoutePlanner(null)).build();
 
   private Http() {}
 
@@ -138,9 +127,25 @@ public final class Http {
     return "Basic " + Base64.getEncoder().encodeToString((user + ":" + password).getBytes(UTF_8));
   }
 
-  private static HttpClientBuilder builder() {
+  private static PoolingHttpClientConnectionManager pool(int connectionsPerServer) {
+    return PoolingHttpClientConnectionManagerBuilder.create()
+        .setTlsSocketStrategy(HttpCredentials::startTls)
+        .setMaxConnPerRoute(connectionsPerServer)
+        .setMaxConnTotal(4 * connectionsPerServer)
+        .setDefaultConnectionConfig(
+            ConnectionConfig.custom()
+                .setConnectTimeout(CONNECT_TIMEOUT)
+                // bounds the TLS handshake
+                .setSocketTimeout(Timeout.ofSeconds(10))
+                // Validates a pooled connection before reuse, as the server may have restarted.
+                .setValidateAfterInactivity(TimeValue.ofMilliseconds(1))
+                .build())
+        .build();
+  }
+
+  private static HttpClientBuilder builder(PoolingHttpClientConnectionManager pool) {
     return HttpClients.custom()
-        .setConnectionManager(POOL)
+        .setConnectionManager(pool)
         .setUserAgent("Hookline")
         // Otherwise a connection with a client certificate is never reused.
         .disableConnectionState()
@@ -183,9 +188,10 @@ public final class Http {
         });
   }
 
-  /** Closes the idle connections in the pool. Later requests open new connections. */
+  /** Closes the idle connections in the pools. Later requests open new connections. */
   public static void closeIdleConnections() {
     POOL.closeIdle(TimeValue.ZERO_MILLISECONDS);
+    REMOTE_POOL.closeIdle(TimeValue.ZERO_MILLISECONDS);
   }
 
   private static Response read(StreamedResponse response, int maxBytes) throws IOException {

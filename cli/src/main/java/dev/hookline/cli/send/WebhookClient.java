@@ -1,36 +1,36 @@
 package dev.hookline.cli.send;
 
+import dev.hookline.clients.Http;
 import dev.hookline.clients.gateway.DeliveryResponse;
 import dev.hookline.clients.gateway.Request;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.ConnectException;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublisher;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
+import java.net.UnknownHostException;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
+import org.apache.hc.client5.http.ConnectTimeoutException;
+import org.apache.hc.client5.http.classic.methods.HttpPost;
+import org.apache.hc.core5.concurrent.DefaultThreadFactory;
+import org.apache.hc.core5.http.NoHttpResponseException;
+import org.apache.hc.core5.http.io.entity.EntityTemplate;
 
 /**
- * Posts webhook requests to a gateway, by default with GitHub's timeout of 10 seconds. It uses the
- * JDK's asynchronous client, so any number of requests can be in flight. Thread-safe.
+ * Posts webhook requests to a gateway, by default with GitHub's timeout of 10 seconds. Each request
+ * in flight has a thread. Thread-safe.
  */
 public final class WebhookClient {
 
   public static final Duration GITHUB_TIMEOUT = Duration.ofSeconds(10);
 
-  private static final Duration MIN_CONNECT_TIMEOUT = Duration.ofSeconds(5);
+  private static final Executor THREADS =
+      Executors.newCachedThreadPool(new DefaultThreadFactory("webhook", /* daemon= */ true));
 
   private final URI gateway;
   private final Duration timeout;
-  private final HttpClient http;
 
   /**
    * Creates a client with a timeout of 10 seconds, which is what GitHub uses.
@@ -45,12 +45,6 @@ public final class WebhookClient {
   public WebhookClient(URI gateway, Duration timeout) {
     this.gateway = gateway;
     this.timeout = timeout;
-    Duration half = timeout.dividedBy(2);
-    this.http =
-        HttpClient.newBuilder()
-            .version(HttpClient.Version.HTTP_1_1)
-            .connectTimeout(half.compareTo(MIN_CONNECT_TIMEOUT) > 0 ? half : MIN_CONNECT_TIMEOUT)
-            .build();
   }
 
   /**
@@ -60,56 +54,41 @@ public final class WebhookClient {
    *     if the request could not be made at all
    */
   public CompletableFuture<DeliveryResponse> send(Request request) {
-    HttpRequest.Builder builder =
-        HttpRequest.newBuilder(gateway.resolve(request.path())).POST(body(request));
-    request.headers().forEach(builder::header);
-    CompletableFuture<HttpResponse<String>> exchange =
-        http.sendAsync(builder.build(), BodyHandlers.ofString());
-    // HttpRequest's own timeout covers only the response headers, but a gateway may also stall in
-    // the middle of the body.
-    return exchange
-        .copy()
-        .orTimeout(timeout.toNanos(), TimeUnit.NANOSECONDS)
-        .handle(
-            (response, error) -> {
-              exchange.cancel(true); // closes the connection when there was no response
-              return error == null
-                  ? new DeliveryResponse(response.statusCode(), response.body())
-                  : noResponse(error instanceof CompletionException ? error.getCause() : error);
-            });
+    return CompletableFuture.supplyAsync(() -> exchange(request), THREADS);
   }
 
-  private static BodyPublisher body(Request request) {
-    if (request.times() == 1) {
-      return BodyPublishers.ofByteArray(request.body());
+  private DeliveryResponse exchange(Request request) {
+    HttpPost post = new HttpPost(gateway.resolve(request.path()));
+    request.headers().forEach(post::setHeader);
+    long length = (long) request.times() * request.body().length;
+    post.setEntity(new EntityTemplate(length, null, null, out -> write(request, out)));
+    long start = System.nanoTime();
+    try {
+      Http.Response response = Http.sendRemote(post, timeout);
+      return new DeliveryResponse(response.status(), response.body());
+    } catch (IOException e) {
+      String reason =
+          System.nanoTime() - start >= timeout.toNanos()
+              ? "no response within " + timeout.toMillis() + " ms"
+              : reason(e.getCause());
+      return new DeliveryResponse(0, gateway + ": " + reason);
     }
-    return BodyPublishers.fromPublisher(
-        BodyPublishers.ofByteArrays(Collections.nCopies(request.times(), request.body())),
-        (long) request.times() * request.body().length);
   }
 
-  private DeliveryResponse noResponse(Throwable cause) {
-    if (cause instanceof TimeoutException) {
-      return new DeliveryResponse(
-          0, gateway + ": no response within " + timeout.toMillis() + " ms");
-    } else if (cause instanceof IOException failure) {
-      return new DeliveryResponse(0, gateway + ": " + reason(failure));
+  private static void write(Request request, OutputStream out) throws IOException {
+    for (int copy = 0; copy < request.times(); copy++) {
+      out.write(request.body());
     }
-    throw new IllegalStateException("the request could not be sent", cause);
   }
 
-  /**
-   * Describes an I/O error for the user. For a failed or closed connection, the JDK's own message
-   * is empty or refers to its HTTP parser.
-   */
-  private static String reason(IOException failure) {
-    String message = failure.getMessage() == null ? "" : failure.getMessage();
-    if (failure instanceof ConnectException) {
-      return "no connection" + (message.isEmpty() ? "" : ": " + message);
+  private static String reason(Throwable failure) {
+    if (failure instanceof ConnectException
+        || failure instanceof ConnectTimeoutException
+        || failure instanceof UnknownHostException) {
+      return "no connection";
     }
-    if (message.contains("received no bytes")) {
-      return "the connection ended without a response";
-    }
-    return failure.getClass().getSimpleName() + (message.isEmpty() ? "" : ": " + message);
+    return failure instanceof NoHttpResponseException
+        ? "the connection ended without a response"
+        : failure.getClass().getSimpleName() + ": " + failure.getMessage();
   }
 }

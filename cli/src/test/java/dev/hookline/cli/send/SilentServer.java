@@ -3,10 +3,12 @@ package dev.hookline.cli.send;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketException;
 import java.net.URI;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -43,8 +45,10 @@ public final class SilentServer implements AutoCloseable {
   void awaitHangUp() throws IOException {
     Socket first = taken.element();
     first.setSoTimeout(60_000);
-    while (first.getInputStream().read() >= 0) {
-      // what is sent does not matter
+    try {
+      first.getInputStream().transferTo(OutputStream.nullOutputStream());
+    } catch (SocketException e) {
+      // A reset is also a hang-up. A timeout is no SocketException.
     }
   }
 
