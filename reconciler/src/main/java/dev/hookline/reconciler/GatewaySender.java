@@ -1,5 +1,6 @@
 package dev.hookline.reconciler;
 
+import dev.hookline.clients.Backoff;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.Http;
 import dev.hookline.clients.Sleeper;
@@ -27,6 +28,7 @@ public final class GatewaySender implements Consumer<OutgoingDelivery> {
    */
   private static final int MAX_ATTEMPTS = 10;
 
+  private static final Backoff BACKOFF = new Backoff(Duration.ofSeconds(1), Duration.ofMinutes(5));
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
   private final URI gateway;
@@ -71,9 +73,9 @@ public final class GatewaySender implements Consumer<OutgoingDelivery> {
         throw HooklineException.error(
             problem + "; fix that, then run the same command to continue");
       }
-      long seconds = 1L << (attempt - 1);
-      log.accept(problem + "; next attempt in " + seconds + " s");
-      sleeper.sleepOrFail(Duration.ofSeconds(seconds));
+      Duration delay = BACKOFF.after(attempt);
+      log.accept(problem + "; next attempt in " + delay.toSeconds() + " s");
+      sleeper.sleepOrFail(delay);
     }
   }
 

@@ -5,6 +5,7 @@ import static dev.hookline.reconciler.api.ApiFields.text;
 import static dev.hookline.reconciler.api.ApiFields.time;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.hookline.clients.Backoff;
 import java.time.Duration;
 import java.time.Instant;
 
@@ -34,7 +35,7 @@ record GitHubDelivery(
    */
   static final Duration GRACE = Duration.ofMinutes(10);
 
-  private static final int MAX_DOUBLINGS = 5;
+  private static final Backoff BACKOFF = new Backoff(GRACE, Duration.ofMinutes(320));
 
   static GitHubDelivery of(JsonNode attempt) {
     Instant at = time(attempt, "/delivered_at");
@@ -59,11 +60,8 @@ record GitHubDelivery(
         acknowledged || older.acknowledged);
   }
 
-  /**
-   * Returns whether the backoff since the last attempt has elapsed. The backoff starts at 10
-   * minutes, and doubles with each attempt up to 320 minutes.
-   */
+  /** Returns whether the backoff since the last attempt has elapsed. */
   boolean isDue(Instant now) {
-    return last.plus(GRACE.multipliedBy(1L << Math.min(attempts - 1, MAX_DOUBLINGS))).isBefore(now);
+    return last.plus(BACKOFF.after(attempts)).isBefore(now);
   }
 }

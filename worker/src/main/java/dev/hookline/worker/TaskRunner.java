@@ -1,5 +1,6 @@
 package dev.hookline.worker;
 
+import dev.hookline.clients.Backoff;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.outbox.OutboxException;
 import dev.hookline.reconciler.api.ApiException;
@@ -67,18 +68,14 @@ public final class TaskRunner implements AutoCloseable {
    * interval (at least 1 s). It doubles up to the interval (at least 5 s).
    */
   private void run() {
-    Duration initialBackoff = Collections.max(List.of(MIN_BACKOFF, interval.dividedBy(10)));
-    Duration maxBackoff = Collections.max(List.of(MIN_BACKOFF_CAP, interval));
-    Duration backoff = initialBackoff;
+    Duration first = Collections.max(List.of(MIN_BACKOFF, interval.dividedBy(10)));
+    Backoff backoff = new Backoff(first, Collections.max(List.of(MIN_BACKOFF_CAP, interval)));
+    int failures = 0;
     try {
       Duration delay;
       do {
-        boolean succeeded = runOnce();
-        delay = succeeded ? interval : backoff;
-        backoff =
-            succeeded
-                ? initialBackoff
-                : Collections.min(List.of(backoff.multipliedBy(2), maxBackoff));
+        failures = runOnce() ? 0 : failures + 1;
+        delay = failures == 0 ? interval : backoff.after(failures);
       } while (!stopping.await(delay.toMillis(), TimeUnit.MILLISECONDS));
     } catch (InterruptedException e) {
       LOG.info("task {} was interrupted", name);

@@ -1,6 +1,7 @@
 package dev.hookline.reconciler.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.hookline.clients.Backoff;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.Http;
 import dev.hookline.clients.Sleeper;
@@ -44,6 +45,8 @@ public final class ApiClient {
 
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
   private static final Duration MAX_WAIT = Duration.ofMinutes(65);
+  private static final Backoff BACKOFF = new Backoff(Duration.ofSeconds(1), MAX_WAIT);
+  private static final Backoff RATE_LIMIT_BACKOFF = new Backoff(Duration.ofMinutes(1), MAX_WAIT);
 
   private final String base;
   private final Function<Instant, Map<String, String>> headers;
@@ -152,7 +155,7 @@ public final class ApiClient {
       if (response.status() / 100 == 3 && location.isPresent()) {
         address = address(location.get());
       } else if (response.isRateLimited()) {
-        limitedUntil = now().plus(retryAfter.orElse(Duration.ofMinutes(1L << request)));
+        limitedUntil = now().plus(retryAfter.orElse(RATE_LIMIT_BACKOFF.after(request + 1)));
       } else if (response.status() == 401) {
         // The first 401 may be due to clock skew, or to a token that has just expired.
         if (++failures > 1) {
@@ -161,9 +164,9 @@ public final class ApiClient {
       } else if (response.isPermanentError()) {
         throw new ApiException(problem, true, response.status());
       } else if (++failures < MAX_FAILURES) {
-        long seconds = 1L << (failures - 1);
-        log.accept(problem + "; next attempt in " + seconds + " s");
-        sleeper.sleepOrFail(Duration.ofSeconds(seconds));
+        Duration delay = BACKOFF.after(failures);
+        log.accept(problem + "; next attempt in " + delay.toSeconds() + " s");
+        sleeper.sleepOrFail(delay);
       }
     }
     throw ApiException.retryable(problem);

@@ -3,6 +3,7 @@ package dev.hookline.worker.send;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.hookline.alerts.DestinationConfig;
+import dev.hookline.clients.Backoff;
 import dev.hookline.clients.Http;
 import dev.hookline.config.Durations;
 import dev.hookline.outbox.LeasedMessage;
@@ -54,6 +55,8 @@ import org.apache.hc.core5.io.CloseMode;
 
 /** Posts messages, signed as Standard Webhooks. It follows no redirect and does not retry. */
 public final class HttpDestination implements Destination {
+  private static final Backoff RATE_LIMIT_BACKOFF =
+      new Backoff(Duration.ofMinutes(1), RetrySchedule.MAX_BACKOFF);
   private static final int MAX_RESPONSE_BYTES = 16 * 1024;
   private static final Duration PACE = Duration.ofSeconds(1);
   private static final StandardWebhooksProvider SIGNER = new StandardWebhooksProvider();
@@ -240,7 +243,7 @@ public final class HttpDestination implements Destination {
           ? retryAfter(retryAfter, now)
           : Duration.ZERO;
     }
-    Duration backoff = Duration.ofMinutes(isLimited ? 1L << Math.min(attempts, 6) : 0);
+    Duration backoff = isLimited ? RATE_LIMIT_BACKOFF.after(attempts + 1) : Duration.ZERO;
     return Collections.min(
         List.of(response.retryAfter(now).orElse(backoff), RetrySchedule.MAX_BACKOFF));
   }

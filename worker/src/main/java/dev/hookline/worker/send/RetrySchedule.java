@@ -1,6 +1,7 @@
 package dev.hookline.worker.send;
 
 import dev.hookline.alerts.DestinationConfig;
+import dev.hookline.clients.Backoff;
 import dev.hookline.outbox.DestinationQueue.Attempt;
 import dev.hookline.outbox.LeasedMessage;
 import dev.hookline.outbox.Message;
@@ -22,8 +23,8 @@ record RetrySchedule(
     DestinationConfig.OnUnknown onUnknown,
     boolean retriesRejected) {
   static final Duration MAX_BACKOFF = Duration.ofHours(1);
-  private static final Duration BASE_BACKOFF = Duration.ofSeconds(5);
-  private static final double MAX_JITTER = 1.25;
+  private static final long FIRST_BACKOFF_MILLIS = 10_000;
+  private static final long MAX_JITTER_MILLIS = 2_500;
 
   /**
    * Returns the schedule of a destination. Events of the gateway should be stored soon after Kafka
@@ -58,12 +59,9 @@ record RetrySchedule(
           case UNKNOWN ->
               onUnknown == DestinationConfig.OnUnknown.HOLD ? MessageState.HELD : retryOrFail;
         };
-    double backoff =
-        BASE_BACKOFF.toMillis()
-            * Math.pow(2, attempts)
-            * ThreadLocalRandom.current().nextDouble(1, MAX_JITTER);
-    long millis =
-        Math.max(Math.min((long) backoff, maxBackoff.toMillis()), outcome.retryAfter().toMillis());
+    long first = FIRST_BACKOFF_MILLIS + ThreadLocalRandom.current().nextLong(MAX_JITTER_MILLIS);
+    Duration backoff = new Backoff(Duration.ofMillis(first), maxBackoff).after(attempts);
+    long millis = Math.max(backoff.toMillis(), outcome.retryAfter().toMillis());
     // An abandoned message has already waited for the end of its lease.
     Duration delay = message.abandoned() ? Duration.ZERO : Duration.ofMillis(millis);
     return new Attempt(message, state, delay, outcome.result().toString(), outcome.detail());

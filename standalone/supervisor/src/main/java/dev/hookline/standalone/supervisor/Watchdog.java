@@ -1,5 +1,6 @@
 package dev.hookline.standalone.supervisor;
 
+import dev.hookline.clients.Backoff;
 import dev.hookline.config.Periodic;
 import dev.hookline.standalone.servers.ManagedService;
 import java.time.Duration;
@@ -23,8 +24,7 @@ import org.slf4j.event.Level;
 final class Watchdog implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Watchdog.class);
   private static final Duration CHECK_INTERVAL = Duration.ofMillis(250);
-  private static final Duration INITIAL_BACKOFF = Duration.ofSeconds(1);
-  private static final Duration MAX_BACKOFF = Duration.ofSeconds(30);
+  private static final Backoff BACKOFF = new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(30));
   private static final long SHUTDOWN_TIMEOUT_SECONDS = 5;
   private static final long INTERRUPT_TIMEOUT_SECONDS = 30;
 
@@ -96,7 +96,7 @@ final class Watchdog implements AutoCloseable {
   /** Restarts one process. Used by one thread at a time. */
   private final class Restarter {
     private final ManagedService service;
-    private Duration backoff = Duration.ZERO;
+    private int failures;
     private long notBeforeNanos;
     private boolean reportFailed;
 
@@ -138,18 +138,18 @@ final class Watchdog implements AutoCloseable {
         LOG.atLevel(restartLevel()).log("{} died; restarting it", service.name());
         report();
       }
-      if (!backoff.isZero() && System.nanoTime() - notBeforeNanos < 0) {
+      if (failures > 0 && System.nanoTime() - notBeforeNanos < 0) {
         return;
       }
       try {
         service.restart();
-        backoff = Duration.ZERO;
+        failures = 0;
         restarting.remove(service.name());
         LOG.atLevel(restartLevel()).log("{} is up again (pid {})", service.name(), service.pid());
         expectedDeaths.remove(service.name());
         report();
       } catch (RuntimeException e) {
-        backoff = backoff.isZero() ? INITIAL_BACKOFF : capped(backoff.multipliedBy(2));
+        Duration backoff = BACKOFF.after(++failures);
         notBeforeNanos = System.nanoTime() + backoff.toNanos();
         if (!stopping) {
           LOG.warn(
@@ -178,10 +178,6 @@ final class Watchdog implements AutoCloseable {
       } catch (RuntimeException e) {
         LOG.warn("{} did not stop: {}", service.name(), e.getMessage());
       }
-    }
-
-    private Duration capped(Duration wanted) {
-      return wanted.compareTo(MAX_BACKOFF) > 0 ? MAX_BACKOFF : wanted;
     }
   }
 }

@@ -1,6 +1,7 @@
 package dev.hookline.standalone.traffic;
 
 import dev.hookline.cli.send.WebhookClient;
+import dev.hookline.clients.Backoff;
 import dev.hookline.clients.gateway.AttemptOutcome;
 import dev.hookline.clients.gateway.DeliveryResponse;
 import dev.hookline.clients.gateway.Request;
@@ -37,9 +38,7 @@ public final class Sender implements AutoCloseable {
   /** The maximum number of attempts for a request that the gateway is expected to refuse. */
   private static final int MAX_INVALID_ATTEMPTS = 5;
 
-  private static final long MIN_BACKOFF_MILLIS = 200;
-  private static final long MAX_BACKOFF_MILLIS = 3_000;
-  private static final int MAX_DOUBLINGS = 4;
+  private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(200), Duration.ofSeconds(3));
   private static final int MAX_DETAIL_LENGTH = 120;
 
   /** How long a slow machine may take to record an attempt that has ended. */
@@ -137,8 +136,7 @@ public final class Sender implements AutoCloseable {
    * half.
    */
   private static Duration backoff(int attempts) {
-    long max =
-        Math.min(MAX_BACKOFF_MILLIS, MIN_BACKOFF_MILLIS << Math.min(attempts - 1, MAX_DOUBLINGS));
+    long max = BACKOFF.after(attempts).toMillis();
     return Duration.ofMillis(max / 2 + ThreadLocalRandom.current().nextLong(max / 2 + 1));
   }
 
