@@ -24,6 +24,8 @@ import org.jspecify.annotations.Nullable;
  *     stored only if true, so that the definitions of 0.6.0 keep their checksums
  * @param revision when the values of the rows last changed, in epoch milliseconds. A row of a later
  *     revision replaces a row of an earlier revision
+ * @param rules the version of the rules by which that revision reads the payloads; 0 if the
+ *     definition was stored without it
  */
 public record TypedTable(
     String name,
@@ -33,7 +35,11 @@ public record TypedTable(
     @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean byAction,
     List<TypedColumn> columns,
     StateRule state,
-    long revision) {
+    long revision,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) int rules) {
+
+  /** Null parents clear values, and times may be compact. */
+  static final int CURRENT_RULES = 2;
 
   /** The end of the name of the view with the current state. */
   public static final String CURRENT = "_current";
@@ -192,6 +198,7 @@ public record TypedTable(
   }
 
   TypedTable withTypes(List<String> newTypes) {
-    return new TypedTable(name, source, sources, newTypes, byAction, columns, state, revision);
+    return new TypedTable(
+        name, source, sources, newTypes, byAction, columns, state, revision, rules);
   }
 }

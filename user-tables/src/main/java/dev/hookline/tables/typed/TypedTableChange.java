@@ -80,7 +80,8 @@ final class TypedTableChange {
         wanted.byAction(),
         columns,
         wanted.state(),
-        hasSameRows ? old.revision() : Math.max(old.revision() + 1, wanted.revision()));
+        hasSameRows ? old.revision() : Math.max(old.revision() + 1, wanted.revision()),
+        hasSameRows ? old.rules() : TypedTable.CURRENT_RULES);
   }
 
   /** Returns the stored columns that no column of the file continues. */

@@ -136,7 +136,8 @@ public record TypedTableFile(
             partial,
             restores(),
             PreviousValues.find(source, keyPaths).orElse(null)),
-        revision);
+        revision,
+        TypedTable.CURRENT_RULES);
   }
 
   private List<String> restores() {

@@ -75,14 +75,9 @@ public final class TypedTableMigrator {
   private static final String INDEX_KEY =
       "ALTER TABLE %s ADD INDEX IF NOT EXISTS %s %s TYPE bloom_filter(0.001) GRANULARITY 1, MATERIALIZE INDEX %2$s";
 
-  /**
-   * Names the rules by which a table's revision reads the payloads. It is the comment of a column,
-   * because an earlier release could not read a definition with another field.
-   */
-  private static final String CURRENT_RULES = "null parents clear values; times may be compact";
-
-  /** The rules of 0.7.0. Those of 0.6.0 have no comment, and ignored null parents. */
-  private static final String NULL_PARENTS = "null parents clear values";
+  /** A definition without {@code rules} has them in a column's comment. 0.6.0 wrote none. */
+  private static final List<String> RULES_BY_COMMENT =
+      List.of("", "null parents clear values", "null parents clear values; times may be compact");
 
   private final ClickHouseClient client;
   private final String cluster;
@@ -135,7 +130,6 @@ public final class TypedTableMigrator {
                 () ->
                     HooklineException.error(
                         stored(wanted) + " exists, and is no typed table; rename the file"));
-    noteCurrentRules(table);
     if (!views.isInstalled(table, path.toString())) {
       indexKey(table);
       views.install(table, path.toString());
@@ -162,7 +156,6 @@ public final class TypedTableMigrator {
     if (hasStaleRows(table)) {
       // The audit compares a hidden table too.
       writeDefinition(new TypedTableChange(client, table, table).result(/* hasStaleRows= */ true));
-      noteCurrentRules(table);
     }
     report.accept(
         "%s has no file, so it is hidden, but still filled; put %s.yaml back to show it, or delete its rows with: %s"
@@ -195,20 +188,14 @@ public final class TypedTableMigrator {
   private boolean hasStaleRows(TypedTable table) {
     String comment =
         "SELECT comment FROM system.columns WHERE database = currentDatabase() AND table = {name:String} AND name = 'readable'";
-    List<String> rules = client.strings(Sql.of(comment).bind("name", table.storedName()));
+    int rules =
+        table.rules() > 0
+            ? table.rules()
+            : RULES_BY_COMMENT.indexOf(
+                client.one(Sql.of(comment).bind("name", table.storedName()), String.class));
     boolean hasTimes =
         table.columns().stream().anyMatch(column -> column.type().startsWith("Date"));
-    return !rules.contains(CURRENT_RULES)
-        && (hasTimes || (table.state().partial() && !rules.contains(NULL_PARENTS)));
-  }
-
-  /** Call it once the table has its new revision. */
-  private void noteCurrentRules(TypedTable table) {
-    if (hasStaleRows(table)) {
-      execute(
-          "ALTER TABLE %s COMMENT COLUMN readable %s"
-              .formatted(stored(table), Literals.of(CURRENT_RULES)));
-    }
+    return (hasTimes && rules < 2) || (table.state().partial() && rules < 1);
   }
 
   private void create(TypedTable table) {

@@ -121,7 +121,7 @@ class StoredStateIT {
     store("2", "set", 2, "'plan': null");
     shop.apply(file);
     // This is the table as 0.6.0 wrote it.
-    shop.run("ALTER TABLE typed_orders COMMENT COLUMN readable ''");
+    shop.storeRulesInComment("typed_orders", "");
     shop.run(
         "ALTER TABLE typed_orders UPDATE has_string_plan = false WHERE event_id = '2' SETTINGS mutations_sync = 2");
     assertThat(wrongValues()).hasSize(1);
@@ -131,6 +131,20 @@ class StoredStateIT {
     assertState("NULL []");
     assertThat(wrongValues()).isEmpty();
     assertThat(shop.apply(file)).doesNotContain("changed");
+  }
+
+  @Test
+  void rulesInAColumnsCommentCauseNoRebuild() throws IOException {
+    String file = FILE + "partial: true";
+    shop.apply(file);
+    long revision = TypedTables.list(shop.writer()).get(0).revision();
+
+    for (String more : List.of("", "; times may be compact")) {
+      shop.storeRulesInComment("typed_orders", "null parents clear values" + more);
+      shop.apply(file);
+
+      assertThat(TypedTables.list(shop.writer()).get(0).revision()).isEqualTo(revision);
+    }
   }
 
   @Test

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.hookline.clients.changes.FeedPosition;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.Literals;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.tables.TableComparison;
@@ -176,5 +177,18 @@ public record OrdersTable(ClickHouseClient writer, Path folder) {
 
   public List<String> run(String sql) {
     return MigratedDatabase.rows(writer, Sql.of(sql));
+  }
+
+  /**
+   * Stores a table's rules as earlier releases did: in a column's comment, not in its definition.
+   */
+  public void storeRulesInComment(String storedName, String rules) {
+    for (TypedTable table : TypedTables.list(writer())) {
+      if (table.storedName().equals(storedName)) {
+        String definition = TypedTables.comment(table).replaceFirst(",\"rules\":\\d+", "");
+        run("ALTER TABLE %s MODIFY COMMENT %s".formatted(storedName, Literals.of(definition)));
+        run("ALTER TABLE %s COMMENT COLUMN readable %s".formatted(storedName, Literals.of(rules)));
+      }
+    }
   }
 }

@@ -205,7 +205,7 @@ class PayloadTimeIT {
     Files.delete(folder.resolve("hidden.yaml"));
     shop.apply();
     for (String table : List.of("typed_orders", "typed_hidden")) {
-      shop.run("ALTER TABLE %s COMMENT COLUMN readable ''".formatted(table));
+      shop.storeRulesInComment(table, "");
       shop.run(
           "ALTER TABLE %s UPDATE datetime64_3_at = '1976-06-02 22:37:20.930' WHERE true SETTINGS mutations_sync = 2"
               .formatted(table));
