@@ -3,8 +3,18 @@ package dev.hookline;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static dev.hookline.PackageRules.BASE;
 import static dev.hookline.PackageRules.LIBRARIES;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
+import dev.hookline.testsupport.docs.Checkout;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,6 +24,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class PackageRulesTest {
   private static final String TABLES = BASE + " clients schema tables";
+  private static final Pattern IMPORT =
+      Pattern.compile("(?m)^import (?:static )?([a-z0-9.]+[A-Z]\\w*)");
 
   private final JavaClasses classes = PackageRules.read();
 
@@ -52,5 +64,40 @@ class PackageRulesTest {
   @Test
   void noTwoTopLevelPackagesUseEachOther() {
     slices().matching("dev.hookline.(*)..").should().beFreeOfCycles().check(classes);
+  }
+
+  @Test
+  void noTwoFilesImportEachOther() throws IOException {
+    Map<String, List<String>> imports = new TreeMap<>();
+    try (Stream<Path> files = Files.find(Checkout.root(), 3, (path, any) -> path.endsWith("src"))) {
+      for (Path sources :
+          files.map(src -> src.resolve("main/java")).filter(Files::exists).toList()) {
+        readImports(sources, imports);
+      }
+    }
+
+    assertThat(imports)
+        .containsKeys("dev.hookline.clients.Http", "dev.hookline.standalone.demo.Demo");
+    assertThat(imports.keySet())
+        .filteredOn(
+            file ->
+                imports.get(file).stream()
+                    .anyMatch(
+                        other ->
+                            !other.equals(file)
+                                && imports.getOrDefault(other, List.of()).contains(file)))
+        .isEmpty();
+  }
+
+  /** Adds the top-level classes that each file imports, by the name of the file's class. */
+  private static void readImports(Path sources, Map<String, List<String>> imports)
+      throws IOException {
+    try (Stream<Path> files = Files.walk(sources)) {
+      for (Path file : files.filter(path -> path.toString().endsWith(".java")).toList()) {
+        imports.put(
+            sources.relativize(file).toString().replaceFirst("[.]java$", "").replace('/', '.'),
+            IMPORT.matcher(Files.readString(file)).results().map(match -> match.group(1)).toList());
+      }
+    }
   }
 }
