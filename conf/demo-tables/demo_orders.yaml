@@ -4,6 +4,6 @@ source: custom-demo-shop
 types: [order.paid, order.refunded]
 key: [order_id]
 columns:
-  order_id: {path: [order.id, id], type: String}    # falls back to the event id, because 0.4.0's demo sent no order.id
+  order_id: {path: order.id, type: String}
   cents: {path: order.cents, type: Int64}
   currency: {path: order.currency, type: String, keep: true}

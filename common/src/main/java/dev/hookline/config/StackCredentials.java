@@ -17,10 +17,7 @@ import javax.net.ssl.TrustManagerFactory;
  * Docker Compose generate them. The Helm chart mounts only the admin token.
  */
 public record StackCredentials(Path directory) {
-  /**
-   * The environment variable with the path of the credentials directory. A variable is used instead
-   * of a setting, because settings files kept from an older release would lack the setting.
-   */
+  /** The variable with the directory's path. The start scripts of Kafka and Flink read it too. */
   public static final String VARIABLE = "HOOKLINE_CREDENTIALS";
 
   /**

@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.hookline.simulator.organisation.SimulatedOrganisation;
 import dev.hookline.simulator.organisation.Webhook;
 import java.time.DayOfWeek;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
@@ -43,21 +42,12 @@ public final class AcmeHistory {
    */
   private static final long SEED = 3;
 
-  /**
-   * The date from which all ids are derived: the Tuesday of the week in which the demo first ran.
-   *
-   * <p>It is the Monday if that first run used Hookline 0.1.0. The history then keeps that
-   * version's shorter deployment freeze, so that it matches the webhooks that are already stored.
-   */
+  /** The date from which all ids are derived: the Tuesday of the week of the demo's first run. */
   private final LocalDate idDay;
 
   /** Creates the history for a demo that runs for the first time on the given day, in UTC. */
   public AcmeHistory(LocalDate day) {
-    this(day.with(DayOfWeek.TUESDAY).toEpochDay());
-  }
-
-  AcmeHistory(long idEpochDay) {
-    this.idDay = LocalDate.ofEpochDay(idEpochDay);
+    idDay = day.with(DayOfWeek.TUESDAY);
   }
 
   /**
@@ -66,7 +56,9 @@ public final class AcmeHistory {
    */
   public static Optional<AcmeHistory> ofRepository(long id) {
     long day = SimulatedOrganisation.ownerOf(id);
-    return day > 0 && day < 100_000 ? Optional.of(new AcmeHistory(day)) : Optional.empty();
+    return day > 0 && day < 100_000 && LocalDate.ofEpochDay(day).getDayOfWeek() == DayOfWeek.TUESDAY
+        ? Optional.of(new AcmeHistory(LocalDate.ofEpochDay(day)))
+        : Optional.empty();
   }
 
   /** Returns all webhooks before the given time, oldest first. */
@@ -85,7 +77,7 @@ public final class AcmeHistory {
     LocalDate monday = idDay.with(DayOfWeek.MONDAY);
     Instant start = monday.minusWeeks(WEEKS).atStartOfDay(ZoneOffset.UTC).toInstant();
     new DemoScript(new AcmeCompany(organisation, scheduler, Practices.DEMO, start), start)
-        .schedule(Duration.ofDays(idDay.equals(monday) ? 0 : 14));
+        .schedule();
     while (scheduler.runNext()) {
       // Each step sends its webhooks.
     }

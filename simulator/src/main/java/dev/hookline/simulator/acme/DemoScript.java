@@ -80,19 +80,14 @@ final class DemoScript {
     this.start = start;
   }
 
-  /**
-   * Adds the services to the company, and schedules everything that happens.
-   *
-   * @param freezeBeforeLastWeek how long before the Tuesday of the history's last full week the
-   *     deployment freeze of {@code warehouse} begins
-   */
-  void schedule(Duration freezeBeforeLastWeek) {
+  /** Adds the services to the company, and schedules everything that happens. */
+  void schedule() {
     SERVICES.lines().map(ServiceProfile::parse).forEach(this::addService);
     company.scheduleWork();
     OUTAGES.lines().forEach(this::scheduleOutage);
     scheduleSlowReviews();
     scheduleExampleTicket();
-    scheduleFreeze(freezeBeforeLastWeek);
+    scheduleFreeze();
     Instant cleanup = start.plus(Duration.ofDays(7L * AcmeHistory.WEEKS - 3));
     new Noise(company.service("web")).schedule(start, cleanup);
   }
@@ -151,11 +146,11 @@ final class DemoScript {
    * Schedules a deployment freeze of {@code warehouse} for a stocktake. It lasts through the week
    * of the demo's first run, so that the service appears stalled on any day of that week.
    */
-  private void scheduleFreeze(Duration beforeLastWeek) {
+  private void scheduleFreeze() {
     AcmeService warehouse = company.service("warehouse");
     Instant from = morningOf(AcmeHistory.WEEKS - 1, 1);
     Instant until = morningOf(AcmeHistory.WEEKS + 1, 0);
-    scheduler.at(from.minus(beforeLastWeek), at -> warehouse.deployer.freezeUntil(until));
+    scheduler.at(from.minus(Duration.ofDays(14)), at -> warehouse.deployer.freezeUntil(until));
     scheduleTicket(
         from,
         "Story | Count stock by scanner, to go live after the stocktake | Add scanner counts to the stock sync",

@@ -119,7 +119,7 @@ public final class DemoWorkload implements Supplier<ScheduledDelivery> {
     if (history.isEmpty()) {
       throw HooklineException.error(
           MONOREPO
-              + " is a real repository here; set HOOKLINE_HOME to an empty directory for the demo");
+              + " is not this demo's repository here; set HOOKLINE_HOME to an empty directory for the demo");
     }
     Sql storedIds =
         Sql.of(STORED_IDS)
