@@ -23,6 +23,9 @@ erasure:
 flink: "${HOOKLINE_FLINK:-http://127.0.0.1:8082}"
 # How long payloads are kept, such as 90d. If empty, they are kept forever (docs/operate/personal-data.md#store-less).
 payloadRetention: "${HOOKLINE_PAYLOAD_RETENTION:-}"
+# How long events are kept after their own time, such as 400d. If empty, forever (docs/operate/personal-data.md#delete-old-events).
+eventRetention: "${HOOKLINE_EVENT_RETENTION:-}"
+# eventRetentionBySource: {stripe: 3650d, segment: 90d, github: forever}
 backup:
   to: "${HOOKLINE_BACKUP_TO:-}"
   accessKeyId: "${HOOKLINE_BACKUP_ACCESS_KEY_ID:-}"

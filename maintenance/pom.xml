@@ -8,7 +8,7 @@
   </parent>
 
   <artifactId>maintenance</artifactId>
-  <description>Backup and restore, recovery, rebuild, replay and erasure.</description>
+  <description>Backup and restore, recovery, rebuild, replay, erasure and deletion.</description>
 
   <dependencies>
     <dependency><groupId>dev.hookline</groupId><artifactId>audit</artifactId></dependency>

@@ -140,7 +140,7 @@ console:
 # An idle pod for `kubectl exec … -- hookline audit`. It has the passwords of all ClickHouse users.
 cli:
   enabled: true
-  # An existing PersistentVolumeClaim for the list of erasures. Without it `hookline erase` refuses to run.
+  # An existing PersistentVolumeClaim for the erasures and deletions. Without it `hookline erase` and `delete` refuse to run.
   erasuresClaim: ""
   # These also apply to the migration hook. The heap grows up to 3 GiB when an audit computes the facts of a large scope.
   resources:

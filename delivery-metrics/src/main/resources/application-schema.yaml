@@ -7,3 +7,5 @@ vocabularyQuery: SELECT DISTINCT team FROM fact_teams UNION ALL SELECT DISTINCT 
 peopleQuery: >-
   SELECT person.1 AS name, person.2 AS accounts, 'catalog' AS origin
   FROM catalogs ARRAY JOIN JSONExtractKeysAndValues(document, 'people', 'Array(String)') AS person
+writtenAt:
+  catalogs: fromUnixTimestamp64Milli(toInt64(version))

@@ -19,6 +19,11 @@ SELECT
             SELECT org, source, event_id FROM ${database}.missed_deliveries
             GROUP BY org, source, hook, event_id HAVING countIf(step = 'arrived') = 0)
         UNION ALL
-        SELECT org, source, event_id FROM ${database}.v_rejected_events)) AS arrived
+        SELECT org, source, event_id FROM ${database}.v_rejected_events)
+        -- A deleted event is not missing, and a redelivery would not bring it back.
+        OR xxHash64(concat(org, ':', source, ':', event_id)) IN (
+            SELECT identity FROM ${database}.deleted_events
+            WHERE identity IN (SELECT xxHash64(concat(org, ':', source, ':', event_id)) FROM ${database}.missed_deliveries)
+                AND deletion IN (SELECT id FROM ${database}.deletions))) AS arrived
 FROM ${database}.missed_deliveries AS missed
 GROUP BY org, source, hook, event_id;

@@ -26,6 +26,8 @@ import java.util.function.Consumer;
  * the users' tables, and runs the application's {@link AuditCheck}.
  */
 public final class Audit {
+  /** An audit that has failed during a deletion or an erasure is repeated. */
+  private static final int MAX_ATTEMPTS = 3;
 
   /** The report on the events, and ClickHouse's time when the job had caught up. */
   private record EventsResult(AuditReport report, Instant settledAt) {}
@@ -92,13 +94,25 @@ public final class Audit {
   public AuditReport run(Consumer<AuditReport> beforeCheck) throws InterruptedException {
     try {
       WaitBudget waits = new WaitBudget(timeout, sleeper);
-      EventsResult events = auditEvents(waits);
-      if (!events.report().settled()) {
-        return events.report().withSkipped(check);
+      SweepActivity sweeps = SweepActivity.read(clickHouse);
+      EventsResult events = auditRows(waits);
+      for (int attempt = 1; attempt < MAX_ATTEMPTS && isDisturbed(events, sweeps); attempt++) {
+        progress.accept("waiting for a deletion or an erasure");
+        for (sweeps = SweepActivity.read(clickHouse);
+            sweeps.isRunning() && waits.sleep(Duration.ofSeconds(1)); ) {
+          sweeps = SweepActivity.read(clickHouse);
+        }
+        events = auditRows(waits);
       }
-      progress.accept("comparing the typed tables");
-      AuditReport report = new TableAudit(clickHouse).compareAll(events.report(), waits);
-      if (check.isEmpty()) {
+      AuditReport report = events.report();
+      if (isDisturbed(events, sweeps)) {
+        String reason =
+            "no, a deletion or an erasure is unfinished; run it again, or let the worker finish it";
+        report = report.withRemarks(List.of(new AuditReport.Example("settled", reason)), false);
+      }
+      if (!report.settled()) {
+        return report.withSkipped(check);
+      } else if (check.isEmpty()) {
         return report;
       }
       beforeCheck.accept(report);
@@ -109,6 +123,22 @@ public final class Audit {
       // A failed query is not a failed check, so the exit code must be 2 rather than 1.
       throw HooklineException.error(e.getMessage(), e);
     }
+  }
+
+  private boolean isDisturbed(EventsResult events, SweepActivity before) {
+    return events.report().settled()
+        && !events.report().failedFields().isEmpty()
+        && before.hasRunSince(clickHouse);
+  }
+
+  private EventsResult auditRows(WaitBudget waits) throws InterruptedException {
+    EventsResult events = auditEvents(waits);
+    if (!events.report().settled()) {
+      return events;
+    }
+    progress.accept("comparing the typed tables");
+    return new EventsResult(
+        new TableAudit(clickHouse).compareAll(events.report(), waits), events.settledAt());
   }
 
   private EventsResult auditEvents(WaitBudget waits) throws InterruptedException {

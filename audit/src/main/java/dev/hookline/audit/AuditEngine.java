@@ -61,6 +61,10 @@ final class AuditEngine {
     }
 
     List<Example> examples = new ArrayList<>(events.examples());
+    if (events.hasDeleted()) {
+      examples.add(
+          new Example("accepted", "includes events that were deleted on purpose, and have no row"));
+    }
     examples.addAll(examples("aggregate_difference", persons.examples().stream()));
     examples.addAll(examples("view_difference", view.examples().stream()));
     examples.addAll(

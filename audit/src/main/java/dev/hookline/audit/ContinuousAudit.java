@@ -211,8 +211,14 @@ public final class ContinuousAudit implements AutoCloseable {
     }
     long startNanos = sleeper.nanoTime();
     dueNanos = startNanos;
+    SweepActivity sweeps = SweepActivity.read(clickHouse);
     AuditReport report = audit(start, position, history);
     lastDuration = Duration.ofNanos(sleeper.nanoTime() - startNanos);
+    if (!report.passed() && report.findings().lost() == 0 && sweeps.hasRunSince(clickHouse)) {
+      differedBefore = false;
+      dueNanos = sleeper.nanoTime() + lastDuration.toNanos();
+      return Optional.empty();
+    }
     return store(report);
   }
 
@@ -370,9 +376,9 @@ public final class ContinuousAudit implements AutoCloseable {
   }
 
   /**
-   * Stores the report and returns it. A job restart, a rebuild or an erasure can cause a transient
-   * difference, so the first failure without lost events is not stored, and the result is empty. If
-   * the next audit fails too, its report is stored.
+   * Stores the report and returns it. A job restart or a rebuild can cause a transient difference,
+   * so the first failure without lost events is not stored, and the result is empty. If the next
+   * audit fails too, its report is stored.
    */
   private Optional<AuditReport> store(AuditReport report) {
     if (!report.passed() && report.findings().lost() == 0 && !differedBefore) {

@@ -25,6 +25,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongConsumer;
@@ -37,8 +38,8 @@ import org.apache.kafka.common.header.Header;
 /**
  * Compares Kafka's records with the stored events, by offset and one slice at a time, so that its
  * memory is bounded. A record that equals the row at its offset needs no more work. Only the others
- * are decoded and explained: as a reject, a dropped duplicate, a changed row or a loss. Call {@link
- * #run} once.
+ * are decoded and explained: as a reject, a dropped duplicate, a deletion, a changed row or a loss.
+ * Call {@link #run} once.
  */
 final class EventComparison {
   /** The number of examples that are kept for each kind of difference. */
@@ -85,6 +86,7 @@ final class EventComparison {
   private long payloadMismatch;
   private long physicalDuplicates;
   private long expired;
+  private boolean hasDeleted;
 
   EventComparison(ClickHouseClient clickHouse, WebhookLog log, AuditScope scope) {
     this.clickHouse = clickHouse.withSettings(STREAMING);
@@ -152,7 +154,8 @@ final class EventComparison {
 
   private void compareSlice(OffsetRanges slice, LongConsumer progress) {
     StoredSlice stored = new StoredSlice(clickHouse, scope.withOffsets(slice));
-    log.read(slice, record -> compare(record, stored), progress);
+    DeletedRecords deletions = new DeletedRecords(clickHouse);
+    log.read(slice, record -> compare(record, stored, deletions), progress);
     slice
         .ranges()
         .forEach(
@@ -167,7 +170,8 @@ final class EventComparison {
             });
   }
 
-  private void compare(ConsumerRecord<byte[], byte[]> record, StoredSlice stored) {
+  private void compare(
+      ConsumerRecord<byte[], byte[]> record, StoredSlice stored, DeletedRecords deletions) {
     Position at = new Position(record.partition(), record.offset());
     byte[] key = WebhookLog.keyOf(record);
     long identity = key == null ? 0 : MarkedHashes.hash(key);
@@ -186,14 +190,21 @@ final class EventComparison {
     boolean needsRow = rejects == null || !countRejects(rejects, identity, at);
     if (hasRow) {
       accepted++;
-    } else if (decode(record) instanceof DecodeResult.Decoded decoded) {
+      return;
+    }
+    DecodeResult result = decode(record);
+    if (result instanceof DecodeResult.Decoded decoded) {
       if (!stored.hasRowOf(identity)) {
         String eventId = decoded.record().identity().eventId();
-        seek(identity, new RowFinder.Sought(eventId, at.partition, at.offset, needsRow));
+        boolean isDeleted = needsRow && deletions.hasRuleFor(result);
+        hasDeleted |= isDeleted;
+        seek(
+            identity,
+            new RowFinder.Sought(eventId, at.partition, at.offset, needsRow && !isDeleted));
       }
     } else {
       accepted++;
-      if (rejects == null) {
+      if (rejects == null && !deletions.hasRuleFor(result)) {
         lost++;
         example("lost", at, "the unreadable record at " + at);
       }
@@ -265,8 +276,10 @@ final class EventComparison {
   private void findSoughtRows() {
     // After a large loss, the continuous audit should report it rather than scan the table again.
     boolean givesUp = scope.kind() == AuditScope.Kind.NEW && lost > MAX_SOUGHT / 10;
+    excuseDeleted(Set.of());
     Map<Long, Boolean> isAudited =
         sought.isEmpty() || givesUp ? Map.of() : RowFinder.find(clickHouse, scope, sought);
+    excuseDeleted(isAudited.keySet()); // of a deletion that has begun during the search
     sought.forEach(
         (identity, record) -> {
           accepted += isAudited.getOrDefault(identity, false) ? 0 : 1;
@@ -277,6 +290,27 @@ final class EventComparison {
           }
         });
     sought.clear();
+  }
+
+  /** Marks the sought events that a deletion lists as needing no row. */
+  private void excuseDeleted(Set<Long> found) {
+    List<Long> missing =
+        sought.keySet().stream()
+            .filter(identity -> sought.get(identity).needsRow() && !found.contains(identity))
+            .toList();
+    for (long identity :
+        missing.isEmpty() ? Set.<Long>of() : new DeletedRecords(clickHouse).listed(missing)) {
+      hasDeleted = true;
+      sought.computeIfPresent(
+          identity,
+          (key, first) ->
+              new RowFinder.Sought(first.eventId(), first.partition(), first.offset(), false));
+    }
+  }
+
+  /** Returns whether a record has no row because its event was deleted. */
+  boolean hasDeleted() {
+    return hasDeleted;
   }
 
   /** Counts a duplicate, and takes back what its copies have added to the other counts. */

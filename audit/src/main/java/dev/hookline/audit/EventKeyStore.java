@@ -2,6 +2,7 @@ package dev.hookline.audit;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.schema.DeletedRows;
 import java.util.List;
 import java.util.UUID;
 
@@ -29,7 +30,7 @@ final class EventKeyStore {
       UNION ALL
       SELECT toUInt32(_partition_id) AS month, payload_time, sipHash64(org, source, event_id), true, 0,
           ${block} >= {next_event_blocks:Array(Int64)}[indexOf({months:Array(UInt32)}, month)]
-      FROM normalized_events WHERE _partition_id IN {partitions:Array(String)}"""
+      FROM normalized_events WHERE _partition_id IN {partitions:Array(String)} AND ${events}"""
           .replace("${block}", "least(_block_number, toUInt64(splitByChar('_', _part)[3]))");
 
   /** Selects the buckets whose events and keys differ, or that have an accepted loss. */
@@ -90,7 +91,7 @@ final class EventKeyStore {
 
   /** Compares the events of the given months with their keys. Months that agree may be omitted. */
   List<Difference> compare(List<MonthReading> months) {
-    return differingKeys(months).stream()
+    return differingKeys(months, "true").stream()
         .flatMap(
             keys -> clickHouse.list(Sql.of(COMPARE).with("keys", keys), Difference.class).stream())
         .toList();
@@ -101,7 +102,9 @@ final class EventKeyStore {
    * because it does not trigger the materialized view that writes the keys.
    */
   void recordStored(List<MonthReading> months) {
-    insert(months, "is_unrecorded", "0");
+    // A deletion removes the keys first, and they must not come back.
+    String stays = "NOT " + DeletedRows.read(clickHouse).condition(DeletedRows.Columns.EVENTS);
+    insert(differingKeys(months, stays), "is_unrecorded", "0");
   }
 
   /**
@@ -109,11 +112,11 @@ final class EventKeyStore {
    * If such an event is stored again and vanishes again, that is a new loss.
    */
   void acceptLost(List<MonthReading> months) {
-    insert(months, "is_lost", "writes");
+    insert(differingKeys(months, "true"), "is_lost", "writes");
   }
 
-  private void insert(List<MonthReading> months, String condition, String acceptedWrites) {
-    for (Sql keys : differingKeys(months)) {
+  private void insert(List<Sql> months, String condition, String acceptedWrites) {
+    for (Sql keys : months) {
       clickHouse.execute(
           Sql.of(INSERT)
               .with("keys", keys)
@@ -124,9 +127,10 @@ final class EventKeyStore {
   }
 
   /** Returns, for each month that differs, the query for the keys of its differing buckets. */
-  private List<Sql> differingKeys(List<MonthReading> months) {
+  private List<Sql> differingKeys(List<MonthReading> months, String events) {
     Sql rows =
         Sql.of(ROWS)
+            .with("events", events)
             .bind("months", months.stream().map(MonthReading::month).toList())
             .bind("next_key_blocks", months.stream().map(MonthReading::nextKeyBlock).toList())
             .bind("next_event_blocks", months.stream().map(MonthReading::nextEventBlock).toList());

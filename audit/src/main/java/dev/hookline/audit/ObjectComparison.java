@@ -9,6 +9,8 @@ import dev.hookline.model.ObjectType;
 import dev.hookline.model.ObjectTypes;
 import dev.hookline.model.Origin;
 import dev.hookline.provider.custom.CustomSources;
+import dev.hookline.schema.DeletedRows;
+import dev.hookline.schema.Deletion;
 import dev.hookline.schema.objects.ObjectTable;
 import dev.hookline.schema.objects.StoredEvent;
 import dev.hookline.schema.objects.StoredEventReader;
@@ -238,6 +240,8 @@ public final class ObjectComparison {
 
   private void explainUnmarkedRows(ObjectTable table, Sql condition) {
     ObjectFindings found = findings.get(table);
+    // The objects of a source with a cut-off outlive their events.
+    DeletedRows cutOffs = DeletedRows.read(clickHouse).of(Deletion.Kind.BEFORE);
     table.readDigests(
         clickHouse,
         condition,
@@ -246,7 +250,8 @@ public final class ObjectComparison {
             return;
           }
           String event = eventOf(row.origin());
-          if (origins.isUnmarked(MarkedHashes.hash(event))) {
+          if (origins.isUnmarked(MarkedHashes.hash(event))
+              && !cutOffs.concerns(row.origin().org(), row.origin().source())) {
             found.addDifference(
                 row.key(),
                 "has a row that event " + event + " does not produce, or that event is not stored");

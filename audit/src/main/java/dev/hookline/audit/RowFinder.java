@@ -27,7 +27,7 @@ final class RowFinder {
   /**
    * The first record of an identity whose row is sought.
    *
-   * @param needsRow false if all its records were rejected
+   * @param needsRow false if all its records were rejected, or its event was deleted
    */
   record Sought(String eventId, int partition, long offset, boolean needsRow) {}
 

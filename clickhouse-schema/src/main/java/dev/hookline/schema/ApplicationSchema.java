@@ -2,6 +2,7 @@ package dev.hookline.schema;
 
 import dev.hookline.config.Settings;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -18,13 +19,16 @@ import java.util.Optional;
  * @param peopleQuery a SELECT of the people that the tables list. Its columns are {@code name},
  *     {@code accounts} (such as {@code ['github:ada']}) and {@code origin}, which the preview
  *     shows.
+ * @param writtenAt for each table that is not computed from others, SQL for the time of a row. The
+ *     deletion of an organisation removes its earlier rows there, and all its rows elsewhere.
  */
 public record ApplicationSchema(
     String name,
     String computedPrefix,
     List<String> identityColumns,
     String vocabularyQuery,
-    String peopleQuery) {
+    String peopleQuery,
+    Map<String, String> writtenAt) {
 
   static final String FILE = "/application-schema.yaml";
 

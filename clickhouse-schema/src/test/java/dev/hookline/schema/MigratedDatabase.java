@@ -93,7 +93,8 @@ public final class MigratedDatabase {
     for (Table table : tables) {
       if (!migrated.containsKey(table.name())) {
         admin.execute(Sql.of("DROP TABLE %s.`%s` SYNC".formatted(name, table.name())));
-      } else if (table.filled() == 1) {
+      } else if (table.filled() == 1 || table.name().equals("normalized_events")) {
+        // After a deletion, the empty table still remembers the blocks that it has had.
         admin.execute(Sql.of("TRUNCATE TABLE %s.%s".formatted(name, table.name())));
       }
     }

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.MutationRunner;
 import dev.hookline.clients.clickhouse.Replicas;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.clients.clickhouse.SqlTemplate;
-import dev.hookline.clients.clickhouse.MutationRunner;
 import dev.hookline.schema.internal.ClusterCheck;
 import dev.hookline.schema.internal.MigrationClient;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
@@ -195,7 +195,9 @@ class ReplicatedIT {
         in("plain"), "t", "all", "n IN (SELECT number * 2 FROM numbers(6000))", "");
 
     assertThat(run("SELECT count(), sum(n % 2) FROM plain.t")).isEqualTo("6000\t6000");
-    assertThat(run("SELECT count(), countIf(command LIKE '%SELECT%') FROM system.mutations WHERE table = 't'"))
+    assertThat(
+            run(
+                "SELECT count(), countIf(command LIKE '%SELECT%') FROM system.mutations WHERE table = 't'"))
         .isEqualTo("2\t0");
   }
 

@@ -1,6 +1,9 @@
 package dev.hookline.config;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -20,6 +23,11 @@ public final class DurableFile {
    *     of the same file interferes
    */
   public static void write(Path file, byte[] content) throws IOException {
+    write(file, new ByteArrayInputStream(content));
+  }
+
+  /** Like {@link #write(Path, byte[])}, for content of any size. */
+  public static void write(Path file, InputStream content) throws IOException {
     Path directory = Files.createDirectories(file.toAbsolutePath().getParent());
     String prefix = file.getFileName() + ".next";
     // Deletes the temporary files of killed writers, because they may hold a secret.
@@ -32,7 +40,10 @@ public final class DurableFile {
     }
     Path temporary = Files.createTempFile(directory, prefix, ".tmp"); // mode 0600
     try {
-      sync(Files.write(temporary, content, StandardOpenOption.WRITE));
+      try (OutputStream out = Files.newOutputStream(temporary, StandardOpenOption.WRITE)) {
+        content.transferTo(out);
+      }
+      sync(temporary);
       Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
       sync(directory);
     } finally {

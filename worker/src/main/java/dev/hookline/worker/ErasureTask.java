@@ -8,7 +8,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Repeats all erasures on new rows, because the job does not apply erasures. */
+/** Repeats all deletions and erasures on new rows, because the job does not apply them. */
 final class ErasureTask implements PeriodicTask {
 
   /**

@@ -1,9 +1,9 @@
 package dev.hookline.worker;
 
-import dev.hookline.clients.clickhouse.MutationRunner;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Literals;
+import dev.hookline.clients.clickhouse.MutationRunner;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.maintenance.erasure.ErasureService;
 import dev.hookline.tables.TableErasure;

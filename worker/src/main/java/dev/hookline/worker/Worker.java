@@ -121,6 +121,16 @@ public final class Worker implements AutoCloseable {
         () -> new TopicRetentionTask(config.kafka(), pipeline.clickHouse(), Clock.systemUTC()),
         TopicRetentionTask.INTERVAL);
     config.payloadRetention().ifPresent(retention -> startRetention(config, retention));
+    EventRetention events =
+        EventRetention.of(config.eventRetention(), config.eventRetentionBySource());
+    if (events.isOn()) {
+      start(
+          "event-retention",
+          () ->
+              new EventRetentionTask(
+                  config.requireWriter(), erasures(config), events, Clock.systemUTC()),
+          EventRetentionTask.INTERVAL);
+    }
     if (database.isPresent()) {
       startOutboxTasks(config, database.get(), report.get());
     } else {

@@ -39,6 +39,8 @@ import java.util.function.Supplier;
  * @param rulesInterval between two runs of the rules
  * @param payloadRetention how long payloads are kept after their receipt; if empty, they are kept
  *     permanently
+ * @param eventRetention how long events are kept after their own time; if empty, permanently
+ * @param eventRetentionBySource replaces {@code eventRetention} for some sources
  * @param destinations by the name that rules use
  * @param connections the directory of {@code hookline connect}
  */
@@ -55,6 +57,8 @@ public record WorkerConfig(
     Optional<Path> applicationRules,
     @Setting(value = "5s", min = "100ms", max = "30s") Duration rulesInterval,
     @Setting(min = "1d", max = "3650d") Optional<Duration> payloadRetention,
+    @Setting(min = "30d", max = "18250d") Optional<Duration> eventRetention,
+    Map<String, String> eventRetentionBySource,
     @Setting(max = "100") Map<String, DestinationConfig> destinations,
     Audit audit,
     Reconcile reconcile,
@@ -64,6 +68,7 @@ public record WorkerConfig(
   /** Validates the destinations' names and topics, and that backups can be made. */
   public WorkerConfig {
     HostCheck.validate(allowedHosts);
+    EventRetention.of(eventRetention, eventRetentionBySource);
     if (backup.interval().isPresent() && clickhouse.writerPassword().isEmpty()) {
       throw new SettingException(
           "clickhouse.writerPassword", "is required if backup.interval is set");

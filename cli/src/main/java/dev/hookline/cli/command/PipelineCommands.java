@@ -27,6 +27,7 @@ public final class PipelineCommands implements CliPlugin {
             RecoverCommand.class,
             RebuildCommand.class,
             EraseCommand.class,
+            DeleteCommand.class,
             MigrateCommand.class),
         CommandGroup.SET_UP,
         List.of(CompletionCommand.class));

@@ -94,7 +94,9 @@ public final class MutationRunner {
     run(Sql.of("DELETE"), rows);
   }
 
-  /** Kills the mutations of all tables whose text matches, such as those that read a dropped one. */
+  /**
+   * Kills the mutations of all tables whose text matches, such as those that read a dropped one.
+   */
   public static void killMatching(ClickHouseClient writer, String pattern) {
     writer.execute(
         Sql.of("KILL MUTATION WHERE database = {database:String} AND match(command, {text:String})")
@@ -157,7 +159,8 @@ public final class MutationRunner {
       writer.execute(
           Sql.of(
               "KILL MUTATION WHERE database = %s AND table = %s AND mutation_id IN %s"
-                  .formatted(Literals.of(writer.database()), Literals.of(table), Literals.of(ids))));
+                  .formatted(
+                      Literals.of(writer.database()), Literals.of(table), Literals.of(ids))));
     }
   }
 

@@ -62,10 +62,16 @@ public final class Replicas {
    *     server only
    */
   public static void delete(ClickHouseClient writer, String table, String condition) {
+    delete(writer, table, List.of(), Sql.of(condition));
+  }
+
+  /** Like {@link #delete(ClickHouseClient, String, String)}, in some partitions. */
+  public static void delete(
+      ClickHouseClient writer, String table, List<String> partitions, Sql condition) {
     if (engine(writer, table).startsWith("Replicated")) {
-      deleteByHash(writer, table, "", condition, "");
+      deleteByHash(writer, table, partitions, condition, "");
     } else {
-      new MutationRunner(writer, table).delete(Sql.of(condition));
+      new MutationRunner(writer, table).in(partitions).delete(condition);
     }
   }
 
@@ -79,17 +85,22 @@ public final class Replicas {
    */
   public static void deleteByHash(
       ClickHouseClient writer, String table, String partitionId, String condition, String label) {
+    List<String> partitions = partitionId.isEmpty() ? List.of() : List.of(partitionId);
+    deleteByHash(writer, table, partitions, Sql.of(condition), label);
+  }
+
+  private static void deleteByHash(
+      ClickHouseClient writer, String table, List<String> partitions, Sql condition, String label) {
     String hash = rowHash(writer, table);
     Sql nextHashes =
         Sql.of(
                 """
-                SELECT DISTINCT %s AS _row_hash FROM %s WHERE (%s) AND _row_hash > {after:String}
+                SELECT DISTINCT %s AS _row_hash FROM %s WHERE (${condition}) AND _row_hash > {after:String}
                 ORDER BY _row_hash LIMIT {limit:UInt32}"""
-                    .formatted(hash, quote(table), condition))
+                    .formatted(hash, quote(table)))
+            .with("condition", condition)
             .bind("limit", MAX_HASHES);
-    MutationRunner runner =
-        new MutationRunner(writer, table)
-            .in(partitionId.isEmpty() ? List.of() : List.of(partitionId));
+    MutationRunner runner = new MutationRunner(writer, table).in(partitions);
     Sql rows =
         Sql.of(hash + " IN {hashes:Array(String)} AND isNotNull({label:String})")
             .bind("label", label);

@@ -8,8 +8,10 @@ import dev.hookline.clients.changes.FeedPosition;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.contract.ContentHash;
+import dev.hookline.maintenance.deletion.DeletionService;
 import dev.hookline.maintenance.table.MergeTreeTable;
 import dev.hookline.maintenance.table.StagingTables;
+import dev.hookline.maintenance.table.TableFailures;
 import dev.hookline.outbox.OutboxConfig;
 import dev.hookline.outbox.OutboxDatabase;
 import dev.hookline.schema.ApplicationSchema;
@@ -27,13 +29,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
  * Erases personal data: it records the strings to erase, and replaces them by placeholders in all
  * tables and the outbox. One such pass over the data is called a sweep. A sweep can safely be
  * repeated, killed, or run concurrently with another sweep. If nothing was ever erased, it costs
- * one small query. Not thread-safe.
+ * one small query. Each sweep first applies the {@link #deletions}. Not thread-safe.
  *
  * <p>Sweeps return the number of changed rows by table. A {@link HooklineException} is thrown if a
  * server fails, or if the HMAC key of the recorded erasures is missing.
@@ -58,7 +61,7 @@ public final class ErasureService implements AutoCloseable {
 
   private static final String OUTBOX = "outbox";
   private static final Set<String> TABLES_WITHOUT_NAMES =
-      Set.of("erasures", "erasure_sweeps", "refused_files");
+      Set.of("erasures", "erasure_sweeps", "refused_files", "deletions", "deleted_events");
 
   /**
    * The order in which tables are swept. The events come first, because a rebuild could otherwise
@@ -90,6 +93,7 @@ public final class ErasureService implements AutoCloseable {
   private final ClickHouseClient writer;
   private final ErasureStore store;
   private final TableErasure userTables;
+  private final DeletionService deletions;
   private final Optional<OutboxSweep> outbox;
   private final Set<String> warnings = new LinkedHashSet<>();
 
@@ -110,17 +114,24 @@ public final class ErasureService implements AutoCloseable {
     this.writer = writer;
     this.store = new ErasureStore(writer, config);
     this.userTables = new TableErasure(writer, warnings::add);
+    this.deletions = new DeletionService(writer, config.directory(), userTables);
     this.outbox = outbox.url().map(url -> new OutboxSweep(new OutboxDatabase(outbox)));
   }
 
-  /** Returns whether nothing was ever erased. */
+  /** Returns the deletions, which share the erasures' directory and their sweeps. */
+  public DeletionService deletions() {
+    return deletions;
+  }
+
+  /** Returns whether nothing was ever erased or deleted. */
   public boolean isEmpty() {
-    return store.synchronize(List.of()).isEmpty();
+    return store.synchronize(List.of()).isEmpty() && deletions.synchronize().isEmpty();
   }
 
   /** Copies missing erasures between the local file and ClickHouse, where the worker reads them. */
   public void synchronize() {
     store.synchronize(List.of());
+    deletions.synchronize();
   }
 
   /** Returns a text, which may be JSON, with placeholders for all erased strings. */
@@ -228,12 +239,14 @@ public final class ErasureService implements AutoCloseable {
 
   /** Replaces the erased strings in all rows. Use it after a new erasure, and after a restore. */
   public Map<String, Long> sweep(Consumer<String> progress) {
-    return run(/* allRows= */ true, progress);
+    return afterDeletions(
+        () -> deletions.sweep(progress), () -> run(/* allRows= */ true, progress));
   }
 
   /** Sweeps only the rows that have not yet been swept with the current set of erasures. */
   public Map<String, Long> sweepNew(Consumer<String> progress) {
-    return run(/* allRows= */ false, progress);
+    return afterDeletions(
+        () -> deletions.sweep(progress), () -> run(/* allRows= */ false, progress));
   }
 
   /**
@@ -241,15 +254,31 @@ public final class ErasureService implements AutoCloseable {
    * the last call.
    */
   public void sweepIfChanged(FeedPosition position) {
+    afterDeletions(() -> deletions.sweepIfChanged(position), () -> eraseIfChanged(position));
+  }
+
+  /** A deletion that fails in one table must not hold up the erasures. */
+  private Map<String, Long> afterDeletions(Runnable deletion, Supplier<Map<String, Long>> erasure) {
     warnings.clear();
+    try {
+      deletion.run();
+    } catch (HooklineException e) {
+      erasure.get();
+      throw e;
+    }
+    return erasure.get();
+  }
+
+  private Map<String, Long> eraseIfChanged(FeedPosition position) {
     if (needsSweep(position)) {
       sweptUntil = FeedPosition.START;
-      sweepNew(step -> {});
+      run(/* allRows= */ false, step -> {});
       sweptUntil = position;
     } else if (!sweptErasures.isEmpty() && outbox.isPresent()) {
       Scrubber scrubber = new Scrubber(store.key(sweptErasures), sweptErasures);
       outbox.get().run(scrubber, hash(sweptErasures), /* allRows= */ false);
     }
+    return Map.of();
   }
 
   private boolean needsSweep(FeedPosition position) {
@@ -287,7 +316,6 @@ public final class ErasureService implements AutoCloseable {
   }
 
   private Map<String, Long> run(boolean allRows, Consumer<String> progress) {
-    warnings.clear();
     Set<Erasure> erasures = store.synchronize(List.of());
     sweptErasures = erasures;
     if (erasures.isEmpty()) {

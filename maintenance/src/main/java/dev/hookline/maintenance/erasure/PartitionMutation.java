@@ -1,10 +1,8 @@
 package dev.hookline.maintenance.erasure;
 
-import dev.hookline.clients.clickhouse.MutationRunner;
-import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
-import dev.hookline.clients.clickhouse.ClickHouseException;
 import dev.hookline.clients.clickhouse.Literals;
+import dev.hookline.clients.clickhouse.MutationRunner;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.contract.ContentHash;
 import dev.hookline.maintenance.table.MergeTreeTable;

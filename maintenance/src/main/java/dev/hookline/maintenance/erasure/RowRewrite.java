@@ -9,6 +9,7 @@ import dev.hookline.clients.clickhouse.TableSync;
 import dev.hookline.maintenance.table.MergeTreeTable;
 import dev.hookline.maintenance.table.MergeTreeTable.Column;
 import dev.hookline.maintenance.table.StagingTables;
+import dev.hookline.maintenance.table.TableFailures;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;

@@ -1,7 +1,7 @@
 package dev.hookline.maintenance.rebuild;
 
-import dev.hookline.clients.clickhouse.MutationRunner;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.MutationRunner;
 import dev.hookline.clients.clickhouse.Replicas;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.clients.clickhouse.TableSync;

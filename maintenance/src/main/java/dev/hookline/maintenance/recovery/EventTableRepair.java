@@ -5,6 +5,10 @@ import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Literals;
 import dev.hookline.clients.clickhouse.Replicas;
 import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.schema.DeletedRows;
+import dev.hookline.schema.DeletedRows.Columns;
+import dev.hookline.schema.Deletion;
+import dev.hookline.schema.EventHours;
 import dev.hookline.schema.PersonHours;
 import dev.hookline.schema.objects.ObjectTable;
 import java.util.List;
@@ -20,17 +24,6 @@ final class EventTableRepair {
           UNION ALL
           SELECT _partition_id AS id, -toInt64(count()) AS rows FROM normalized_events FINAL GROUP BY id)
       GROUP BY id HAVING duplicates > 0""";
-
-  /** Refills {@code events_by_hour}. It must count like {@code views/fill_events_by_hour.sql}. */
-  private static final String EVENTS_BY_HOUR =
-      """
-      INSERT INTO events_by_hour (org, source, event_type, hour, ingest_block, events, payload_size_avg)
-      SELECT org, source, event_type, toStartOfHour(event_time, 'UTC') AS hour, ingest_block,
-          count(), avgStateIf(payload_size, payload_size > 0)
-      FROM normalized_events FINAL
-      GROUP BY org, source, event_type, hour, ingest_block
-      SETTINGS insert_deduplicate = 0, async_insert = 0, max_partitions_per_insert_block = 0,
-          max_bytes_before_external_group_by = 500000000""";
 
   private static final String IS_ORPHAN =
       "sipHash64(org, source, event_id) NOT IN (SELECT sipHash64(org, source, event_id) FROM %s.normalized_events)";
@@ -62,10 +55,12 @@ final class EventTableRepair {
 
   /**
    * Deletes the objects of events that are not stored. The job writes objects before their events,
-   * so objects can remain when Kafka has lost their event.
+   * so objects can remain when Kafka has lost their event. A source with a cut-off keeps them all,
+   * because its objects outlive their events.
    */
   void removeOrphanedObjects() {
-    String isOrphan = IS_ORPHAN.formatted(writer.database());
+    String hasCutOff = DeletedRows.read(writer).of(Deletion.Kind.BEFORE).inScope(Columns.EVENTS);
+    String isOrphan = IS_ORPHAN.formatted(writer.database()) + " AND NOT " + hasCutOff;
     String allObjects =
         ObjectTable.all(writer).values().stream()
             .map(
@@ -86,8 +81,10 @@ final class EventTableRepair {
 
   /** Recomputes {@code events_by_hour} and {@code employee_metrics_hourly} from the events. */
   void recount() {
-    refill("events_by_hour", EVENTS_BY_HOUR);
-    refill("employee_metrics_hourly", PersonHours.recount("true"));
+    // The worker may be deleting these events right now.
+    String stays = "NOT " + DeletedRows.read(writer).condition(Columns.EVENTS);
+    refill("events_by_hour", EventHours.recount(stays));
+    refill("employee_metrics_hourly", PersonHours.recount(stays));
     new DetachedPartTracker(writer).resolve(DetachedPartTracker.HOURLY_TABLES);
   }
 

@@ -37,8 +37,8 @@ import java.util.function.Consumer;
  *       events_by_hour} and {@code employee_metrics_hourly}.
  *   <li>It starts the job without state. The job then takes its state from the stored events, reads
  *       Kafka from its first record, and writes only what is missing.
- *   <li>It rebuilds the objects, fills the users' tables, and repeats all erasures, because a
- *       backup and Kafka may still contain erased names.
+ *   <li>It rebuilds the objects, fills the users' tables, and repeats all deletions and erasures,
+ *       because a backup and Kafka may still contain their events and names.
  *   <li>It looks for events that are still missing, and runs a full audit.
  * </ol>
  *
@@ -131,6 +131,8 @@ public final class Recovery {
     milestones.accept(
         "The data flows again: the job has caught up with Kafka, and stores new events.");
 
+    // Otherwise the rebuild would make objects of the deleted events that have come back.
+    erasures.deletions().sweep(progress);
     RebuildRequest request = RebuildRequest.read(writer);
     RebuildResult rebuild = Rebuild.run(writer, catchUp, progress.withPrefix("rebuild: "));
     if (rebuild.withoutPayload() + rebuild.unreadable() == 0) {

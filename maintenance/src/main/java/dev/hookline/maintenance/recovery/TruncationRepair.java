@@ -1,9 +1,9 @@
 package dev.hookline.maintenance.recovery;
 
-import dev.hookline.clients.clickhouse.MutationRunner;
 import dev.hookline.audit.TruncatedRowFinder;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Literals;
+import dev.hookline.clients.clickhouse.MutationRunner;
 import dev.hookline.clients.clickhouse.Replicas;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.clients.kafka.OffsetRanges;

@@ -35,13 +35,18 @@ public final class CatalogTable {
    * @throws dev.hookline.clients.HooklineException if the writer's password is not set
    */
   public void replace(Stored current, CatalogDocument document) {
+    // By its time, the deletion of an organisation tells an old catalog from a later one.
+    long now =
+        installation
+            .requireWriter()
+            .one(Sql.of("SELECT toUnixTimestamp64Milli(now64(3))"), Long.class);
     // A catalog may exceed the size limit of a query parameter, so it is sent as a row.
     ObjectNode row =
         JsonNodeFactory.instance
             .objectNode()
             .put("org", document.organisation())
             .put("document", document.json().toString())
-            .put("version", current.version() + 1);
+            .put("version", Math.max(current.version() + 1, now));
     installation.requireWriter().insert("catalogs", "JSONEachRow", row.toString().getBytes(UTF_8));
   }
 }

@@ -5,6 +5,9 @@
   <users_config>users.xml</users_config>
   <backups>{{backups}}</backups>
   <!-- With its default of two threads, the library logs warnings all the time. -->
+  <!-- A mutation visits every part, a few at a time, and would sleep for up to a second between them. -->
+  <background_processing_pool_thread_sleep_seconds_random_part>0.01</background_processing_pool_thread_sleep_seconds_random_part>
+  <background_processing_pool_task_sleep_seconds_when_no_work_random_part>0.01</background_processing_pool_task_sleep_seconds_when_no_work_random_part>
   <background_schedule_pool_size>16</background_schedule_pool_size>
   <background_streaming_schedule_pool_size>16</background_streaming_schedule_pool_size>
   <!-- By default a thread reads the memory usage 20 times a second. -->

@@ -1,4 +1,4 @@
-package dev.hookline.maintenance.erasure;
+package dev.hookline.maintenance.table;
 
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseException;
@@ -8,7 +8,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Collects the first failure of each table, so that a sweep can continue with the others. */
-final class TableFailures {
+public final class TableFailures {
 
   private final Map<String, String> messages = new LinkedHashMap<>();
 
@@ -17,7 +17,7 @@ final class TableFailures {
    * HooklineException} is recorded as the table's failure. It is rethrown instead if ClickHouse
    * does not respond or the thread is interrupted.
    */
-  boolean attempt(String table, Runnable step) {
+  public boolean attempt(String table, Runnable step) {
     if (messages.containsKey(table)) {
       return false;
     }
@@ -34,7 +34,7 @@ final class TableFailures {
   }
 
   /** Returns each failed table with its cause. */
-  List<String> messages() {
+  public List<String> messages() {
     return List.copyOf(messages.values());
   }
 

@@ -1,4 +1,4 @@
-package dev.hookline.maintenance.erasure;
+package dev.hookline.maintenance.table;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -21,7 +21,7 @@ import java.util.UUID;
  * <p>After the refresh, a sweep removes its own entries and those that existed when it started.
  * Entries that a concurrent sweep added later stay.
  */
-final class RefreshJournal {
+public final class RefreshJournal {
 
   /**
    * The id prefix of the entries for unfinished refreshes. {@code refresh/due/UUID/TABLE} requests
@@ -58,7 +58,7 @@ final class RefreshJournal {
   private final String erasuresHash;
   private final List<Entry> entries = new ArrayList<>();
 
-  RefreshJournal(ClickHouseClient writer, TableErasure tables, String erasuresHash) {
+  public RefreshJournal(ClickHouseClient writer, TableErasure tables, String erasuresHash) {
     this.writer = writer;
     this.tables = tables;
     this.erasuresHash = erasuresHash;
@@ -68,16 +68,16 @@ final class RefreshJournal {
    * Loads the pending refresh requests of other sweeps, so that this sweep fulfils them too. Call
    * it before a sweep of all tables reads its first row.
    */
-  void load() {
+  public void load() {
     entries.addAll(read(DUE));
   }
 
-  void beforeChange(String table) {
+  public void beforeChange(String table) {
     entries.add(insert(DUE + UUID.randomUUID() + "/" + table, 0));
   }
 
   /** Returns whether the computed tables were never refreshed for the current set of erasures. */
-  boolean hasNewErasures() {
+  public boolean hasNewErasures() {
     return read(DONE + erasuresHash).isEmpty();
   }
 
@@ -85,7 +85,7 @@ final class RefreshJournal {
    * Refreshes the aggregates of the changed tables and all derived tables, and empties those whose
    * refresh is too slow. Afterwards no computed table has an erased value.
    */
-  void refreshOrEmpty() {
+  public void refreshOrEmpty() {
     // A concurrent sweep may have changed a table before this one reached it.
     List<String> requested = writer.strings(Sql.of(CHANGED_TABLES).bind("prefix", DUE));
     tables.refreshOrEmpty(table -> requested.contains(table) || hasEntry(table));
@@ -97,7 +97,7 @@ final class RefreshJournal {
    * Refreshes the computed tables if a journal entry requests it. If the refresh does not finish in
    * time, it adds an entry, so that later sweeps check on it.
    */
-  void refreshIfDue() {
+  public void refreshIfDue() {
     if (entries.stream().anyMatch(entry -> entry.cutoff() == 0)) {
       tables.rebuildAggregates(this::hasEntry);
       Instant cutoff = tables.refreshCutoff();
@@ -116,7 +116,7 @@ final class RefreshJournal {
   }
 
   /** Returns whether this sweep has found or added an entry. */
-  boolean hasEntries() {
+  public boolean hasEntries() {
     return !entries.isEmpty();
   }
 

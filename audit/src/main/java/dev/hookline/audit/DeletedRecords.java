@@ -1,0 +1,83 @@
+package dev.hookline.audit;
+
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.Literals;
+import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.contract.DecodeResult;
+import dev.hookline.contract.Headers;
+import dev.hookline.contract.WebhookRecord;
+import dev.hookline.contract.WireRecord;
+import dev.hookline.provider.Lateness;
+import dev.hookline.provider.WebhookNormalizer;
+import dev.hookline.provider.custom.CustomSources;
+import dev.hookline.provider.json.Text;
+import dev.hookline.schema.DeletedRows;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Tells the Kafka records of deleted events, which need no row, from those of lost ones. */
+final class DeletedRecords {
+  private static final int HASHES_PER_QUERY = 5_000;
+  private static final WebhookNormalizer NORMALIZER =
+      new WebhookNormalizer(new Lateness(Duration.ofDays(1)));
+
+  private final ClickHouseClient clickHouse;
+  private final DeletedRows deleted;
+
+  /** Reads the deletions. Call it after reading the rows. */
+  DeletedRecords(ClickHouseClient clickHouse) {
+    this.clickHouse = clickHouse;
+    this.deleted = DeletedRows.read(clickHouse);
+  }
+
+  /** Returns whether a cut-off, or the deletion of an organisation or a source, covers a record. */
+  boolean hasRuleFor(DecodeResult result) {
+    if (result instanceof DecodeResult.Decoded decoded) {
+      WebhookRecord record = decoded.record();
+      return deleted.hasRuleFor(
+          record.identity().org(),
+          record.identity().source(),
+          () -> eventTime(record),
+          record.receivedAt());
+    }
+    WireRecord wire = ((DecodeResult.Rejected) result).raw();
+    String millis = header(wire, Headers.RECEIVED_AT);
+    Instant time =
+        millis.matches("[0-9]{1,15}") ? Instant.ofEpochMilli(Long.parseLong(millis)) : Instant.MAX;
+    return deleted.hasRuleFor(
+        header(wire, Headers.ORG), header(wire, Headers.SOURCE), () -> time, time);
+  }
+
+  /** Returns those hashes of identities that a deletion lists. */
+  Set<Long> listed(Collection<Long> identities) {
+    Set<Long> found = new HashSet<>();
+    List<Long> all = deleted.isEmpty() ? List.of() : identities.stream().sorted().toList();
+    for (int start = 0; start < all.size(); start += HASHES_PER_QUERY) {
+      String hashes =
+          Literals.of(all.subList(start, Math.min(all.size(), start + HASHES_PER_QUERY)));
+      found.addAll(
+          clickHouse.list(
+              Sql.of(deleted.listed("identity") + " AND identity IN " + hashes), Long.class));
+    }
+    return found;
+  }
+
+  private static Instant eventTime(WebhookRecord record) {
+    if (CustomSources.isCustom(record.identity().source())) {
+      return WebhookNormalizer.customTime(record).orElse(record.receivedAt());
+    }
+    return NORMALIZER
+        .normalize(record, 0, 0)
+        .match(
+            normalized -> normalized.event().time().eventTime(), unreadable -> record.receivedAt());
+  }
+
+  private static String header(WireRecord wire, String name) {
+    byte[] value = wire.headers().get(name);
+    return value == null ? "" : Text.ofUtf8(value);
+  }
+}

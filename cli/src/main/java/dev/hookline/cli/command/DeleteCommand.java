@@ -1,0 +1,223 @@
+package dev.hookline.cli.command;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.hookline.cli.CliPlugin;
+import dev.hookline.cli.Progress;
+import dev.hookline.cli.Terminal;
+import dev.hookline.cli.installation.Installation;
+import dev.hookline.clients.ExitCode;
+import dev.hookline.clients.HooklineException;
+import dev.hookline.clients.Numbers;
+import dev.hookline.maintenance.deletion.DeletionPreview;
+import dev.hookline.maintenance.deletion.DeletionService;
+import dev.hookline.maintenance.deletion.Selection;
+import dev.hookline.maintenance.erasure.ErasureService;
+import dev.hookline.schema.Deletion;
+import java.io.Console;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code hookline delete}: irreversibly deletes events, after showing a preview. */
+@Command(
+    name = "delete",
+    description = "Delete events, or all data of an organisation, for good.",
+    footer = {
+      "",
+      "An event is deleted if it matches all given options. The command first shows what goes and"
+          + " what stays, because a deletion cannot be undone, not even with a backup. See"
+          + " docs/operate/personal-data.md.",
+      "The fields of --json: events, types[], rejects, tables[], remaining, unknown_ids[], deleted.",
+      "Exit code 0: deleted, or nothing matches; 1: you did not confirm, so nothing was changed; 2:"
+          + " an error. If the deletion is incomplete, run the command again."
+    })
+public final class DeleteCommand extends JsonCommand {
+  private static final int MAX_LISTED_TYPES = 20;
+
+  @Option(names = "--org", required = true, paramLabel = "ORG", description = "The organisation.")
+  private String org = "";
+
+  @Option(names = "--source", paramLabel = "SOURCE", description = "Only this source.")
+  private @Nullable String source;
+
+  @Option(names = "--type", paramLabel = "TYPE", description = "Only this event type.")
+  private @Nullable String type;
+
+  @Option(names = "--id", paramLabel = "ID", description = "Only this event id; repeatable.")
+  private List<String> ids = new ArrayList<>();
+
+  @Option(
+      names = "--before",
+      paramLabel = "DAY",
+      description = "Only events whose own time is before this day in UTC, such as 2026-01-31.")
+  private @Nullable LocalDate before;
+
+  @Option(
+      names = "--where",
+      paramLabel = "SQL",
+      description = "Only events that match this condition, which can read the payload.")
+  private @Nullable String where;
+
+  @Option(names = "--yes", description = "Do not ask for confirmation.")
+  private boolean yes;
+
+  @Override
+  public Integer call() {
+    Terminal terminal = terminal();
+    Installation installation = loadInstallation();
+    Path directory =
+        installation
+            .erasure()
+            .directory()
+            .orElseThrow(
+                () ->
+                    HooklineException.error(
+                        "the installation file has no erasure.directory, so a restored backup would forget this deletion: set it; see docs/operate/personal-data.md"));
+    Selection selection =
+        new Selection(
+            org,
+            Optional.ofNullable(source),
+            Optional.ofNullable(type),
+            ids,
+            Optional.ofNullable(before),
+            Optional.ofNullable(where));
+    try (ErasureService erasures = installation.erasures()) {
+      DeletionService deletions = erasures.deletions();
+      DeletionPreview preview;
+      try (Progress unused = terminal.progress("search")) {
+        preview = deletions.preview(selection);
+      }
+      print(terminal, preview);
+      if (!preview.isEmpty()) {
+        if (!yes && !confirm()) {
+          deletions.discard(preview);
+          terminal.print("nothing is deleted; to delete, add --yes");
+          terminal.result(toJson(preview).put("deleted", false));
+          return ExitCode.CHECK_FAILED;
+        }
+        deletions.delete(preview);
+      }
+      // Also without a match, because an earlier run may have been killed after the events had
+      // gone.
+      try (Progress progress = terminal.progress("delete")) {
+        deletions.sweep(progress);
+      } finally {
+        erasures.warnings().forEach(terminal::log);
+      }
+      if (!preview.isEmpty()) {
+        terminal.print("deleted " + Numbers.count(preview.total(), "event"));
+        terminal.print("Back up %s apart from ClickHouse.".formatted(directory));
+        installation.wakeWorker();
+        if (preview.draft().kind() == Deletion.Kind.ALL) {
+          CliPlugin.all().forEach(plugin -> plugin.afterObjectsChanged(installation, terminal));
+        }
+      }
+      terminal.result(toJson(preview).put("deleted", !preview.isEmpty()));
+      return ExitCode.OK;
+    }
+  }
+
+  private void print(Terminal terminal, DeletionPreview preview) {
+    if (!preview.unknownIds().isEmpty()) {
+      terminal.print("No such event has these ids: " + String.join(", ", preview.unknownIds()));
+    }
+    if (preview.withoutPayload() > 0) {
+      terminal.print(
+          "The condition could not read the payloads of %s, because they were erased or have expired."
+              .formatted(Numbers.count(preview.withoutPayload(), "event")));
+    }
+    if (preview.isEmpty()) {
+      terminal.print("No event of " + org + " matches, so nothing is deleted.");
+      return;
+    }
+    terminal.print(
+        "This deletes %s of %s:".formatted(Numbers.count(preview.total(), "event"), org));
+    for (DeletionPreview.Events events :
+        preview.events().stream().limit(MAX_LISTED_TYPES).toList()) {
+      terminal.print(
+          "  %s %s: %s, from %s to %s"
+              .formatted(
+                  events.source(),
+                  events.type(),
+                  Numbers.count((double) events.events()),
+                  day(events.first()),
+                  day(events.last())));
+    }
+    if (preview.events().size() > MAX_LISTED_TYPES) {
+      terminal.print("  and %d more types".formatted(preview.events().size() - MAX_LISTED_TYPES));
+    }
+    if (preview.rejects() > 0) {
+      terminal.print("  and " + Numbers.count(preview.rejects(), "rejected event"));
+    }
+    for (DeletionPreview.TableRows table : preview.tables()) {
+      String objects =
+          table.objects() == 0
+              ? ""
+              : ", and its current state %s, even if they still exist at the sender"
+                  .formatted(Numbers.count(table.objects(), "object"));
+      terminal.print(
+          "The table %s loses %s%s."
+              .formatted(table.table(), Numbers.count(table.rows(), "row"), objects));
+    }
+    terminal.print(consequences(preview.draft()));
+    terminal.print(
+        "What stays: %s of %s, the connections, and the alerts that were sent. Kafka keeps its records until they expire, and older backups until you delete them."
+            .formatted(Numbers.count(preview.remaining(), "other event"), org));
+  }
+
+  private static String consequences(Deletion deletion) {
+    return switch (deletion.kind()) {
+      case CHOSEN -> "These events stay deleted if they are sent again. Later events are kept.";
+      case BEFORE ->
+          "Any event from before %s that arrives later is deleted too. Pull requests, issues, other objects and the delivery metrics stay."
+              .formatted(day(deletion.until()));
+      case ALL ->
+          "Their objects, hourly activity and delivery metrics go too%s. New events are kept, but these stay deleted if they are sent or imported again, so load them under another organisation's name."
+              .formatted(deletion.source().isEmpty() ? ", and so does the catalog" : "");
+    };
+  }
+
+  private static ObjectNode toJson(DeletionPreview preview) {
+    ObjectNode result = JsonNodeFactory.instance.objectNode().put("events", preview.total());
+    ArrayNode types = result.putArray("types");
+    for (DeletionPreview.Events events : preview.events()) {
+      types
+          .addObject()
+          .put("source", events.source())
+          .put("type", events.type())
+          .put("events", events.events())
+          .put("first", events.first().toString())
+          .put("last", events.last().toString());
+    }
+    ArrayNode tables = result.put("rejects", preview.rejects()).putArray("tables");
+    for (DeletionPreview.TableRows table : preview.tables()) {
+      tables
+          .addObject()
+          .put("table", table.table())
+          .put("rows", table.rows())
+          .put("objects", table.objects());
+    }
+    preview.unknownIds().forEach(result.putArray("unknown_ids")::add);
+    return result.put("remaining", preview.remaining());
+  }
+
+  private static LocalDate day(Instant time) {
+    return LocalDate.ofInstant(time, ZoneOffset.UTC);
+  }
+
+  @SuppressWarnings("SystemConsoleNull") // Java 17 has no Console.isTerminal()
+  private static boolean confirm() {
+    Console console = System.console();
+    return console != null
+        && "y".equalsIgnoreCase(console.readLine("This cannot be undone. Delete? [y/N] "));
+  }
+}

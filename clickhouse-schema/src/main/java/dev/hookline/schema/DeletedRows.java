@@ -1,0 +1,135 @@
+package dev.hookline.schema;
+
+import static java.util.stream.Collectors.joining;
+
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.Literals;
+import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.schema.Deletion.Kind;
+import java.time.Instant;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/**
+ * Says which rows some deletions cover, mostly as SQL conditions without parameters. A deletion is
+ * recorded before its rows go, so read the rows first and the deletions afterwards.
+ */
+public record DeletedRows(String database, List<Deletion> deletions) {
+
+  /**
+   * SQL for the values by which a table's rows are deleted. The table also has {@code org}.
+   *
+   * @param time the event's own time
+   */
+  public record Columns(String source, String time, String receivedAt) {
+    public static final Columns EVENTS = new Columns("source", "event_time", "received_at");
+
+    /** A damaged record has no time of receipt, so no rule covers it. */
+    public static final Columns REJECTS =
+        at("if(toUnixTimestamp64Milli(received_at) = 0, now64(3) + 86400, received_at)");
+
+    /** Returns the columns of a table with {@code source} and a single time. */
+    public static Columns at(String time) {
+      return new Columns("source", time, time);
+    }
+
+    /** Returns SQL for the two hashes that {@code deleted_events} has of a row's event. */
+    public String hashes() {
+      return "xxHash64(concat(org, ':', %1$s, ':', event_id)), sipHash64(org, %1$s, event_id)"
+          .formatted(source);
+    }
+  }
+
+  /** Reads the recorded deletions. */
+  public static DeletedRows read(ClickHouseClient client) {
+    Sql all = Sql.of("SELECT * FROM deletions FINAL ORDER BY id");
+    return new DeletedRows(client.database(), client.list(all, Deletion.class));
+  }
+
+  /** Returns the deletions that pass a test. */
+  public DeletedRows where(Predicate<Deletion> test) {
+    return new DeletedRows(database, deletions.stream().filter(test).toList());
+  }
+
+  public DeletedRows of(Kind kind) {
+    return where(deletion -> deletion.kind() == kind);
+  }
+
+  public boolean isEmpty() {
+    return deletions.isEmpty();
+  }
+
+  /** Returns whether any of the deletions concerns a source. */
+  public boolean concerns(String org, String source) {
+    return deletions.stream().anyMatch(deletion -> deletion.concerns(org, source));
+  }
+
+  /** Selects the rows that a rule or a listed event covers. */
+  public String condition(Columns columns) {
+    return "(" + byRule(columns) + " OR " + byId(columns) + ")";
+  }
+
+  /** Selects the rows that a rule covers. It reads no other table. */
+  public String byRule(Columns columns) {
+    return anyOf(
+        deletions.stream()
+            .filter(deletion -> deletion.kind() != Kind.CHOSEN)
+            .map(
+                deletion ->
+                    "%s AND toUnixTimestamp64Milli(%s) < %d"
+                        .formatted(
+                            scope(deletion, columns),
+                            deletion.kind() == Kind.BEFORE ? columns.time : columns.receivedAt,
+                            deletion.until().toEpochMilli()))
+            .toList());
+  }
+
+  /** Like {@link #byRule}, for one event. Its own time is computed only if a cut-off needs it. */
+  public boolean hasRuleFor(String org, String source, Supplier<Instant> time, Instant receivedAt) {
+    return deletions.stream()
+        .filter(deletion -> deletion.kind() != Kind.CHOSEN && deletion.concerns(org, source))
+        .anyMatch(
+            deletion ->
+                (deletion.kind() == Kind.BEFORE ? time.get() : receivedAt)
+                    .isBefore(deletion.until()));
+  }
+
+  /** Selects the rows of the listed events. The table must have {@code event_id}. */
+  public String byId(Columns columns) {
+    DeletedRows listing = where(deletion -> deletion.events() > 0);
+    return listing.isEmpty()
+        ? "false"
+        : "(%s AND (%s) IN (%s))"
+            .formatted(listing.inScope(columns), columns.hashes(), listed("identity, event_key"));
+  }
+
+  /** Selects the rows of the organisations and sources that the deletions concern. */
+  public String inScope(Columns columns) {
+    return anyOf(deletions.stream().map(deletion -> scope(deletion, columns)).toList());
+  }
+
+  /** Returns a query for some columns of the listed events. It ends with a condition. */
+  public String listed(String columns) {
+    List<String> ids =
+        deletions.stream()
+            .filter(deletion -> deletion.events() > 0)
+            .map(deletion -> deletion.id().toString())
+            .toList();
+    return "SELECT %s FROM %s.deleted_events WHERE deletion IN CAST(%s, 'Array(UUID)')"
+        .formatted(columns, database, Literals.of(ids));
+  }
+
+  private static String scope(Deletion deletion, Columns columns) {
+    String org = "org = " + Literals.of(deletion.org());
+    return deletion.source().isEmpty()
+        ? org
+        : org + " AND " + columns.source + " = " + Literals.of(deletion.source());
+  }
+
+  private static String anyOf(List<String> conditions) {
+    return conditions.isEmpty()
+        ? "false"
+        : conditions.stream().distinct().collect(joining(") OR (", "((", "))"));
+  }
+}

@@ -1,0 +1,119 @@
+package dev.hookline.maintenance.deletion;
+
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.schema.DeletedRows;
+import dev.hookline.schema.DeletedRows.Columns;
+import dev.hookline.schema.Deletion;
+import dev.hookline.tables.typed.TypedTable;
+import dev.hookline.tables.typed.TypedTables;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/**
+ * What a deletion would remove.
+ *
+ * @param draft the record to add
+ * @param remaining the organisation's other events
+ * @param withoutPayload the events that a condition has seen without their payload
+ * @param unknownIds the given ids that no selected event has
+ */
+public record DeletionPreview(
+    Deletion draft,
+    List<Events> events,
+    long rejects,
+    List<TableRows> tables,
+    long remaining,
+    long withoutPayload,
+    List<String> unknownIds) {
+
+  /** The selected events of one type, with the first and the last of their own times. */
+  public record Events(String source, String type, long events, Instant first, Instant last) {}
+
+  /**
+   * The selected rows of a typed table.
+   *
+   * @param objects how many objects lose all their rows, and so leave the current state
+   */
+  public record TableRows(String table, long rows, long objects) {}
+
+  /** Returns the number of selected events, without the rejected ones. */
+  public long total() {
+    return events.stream().mapToLong(Events::events).sum();
+  }
+
+  /** Returns whether the deletion would remove nothing. */
+  public boolean isEmpty() {
+    return events.isEmpty() && rejects == 0 && tables.isEmpty() && draft.events() == 0;
+  }
+
+  static DeletionPreview read(ClickHouseClient client, Selection selection, Deletion draft) {
+    DeletedRows deleted = new DeletedRows(client.database(), List.of(draft));
+    String selected = deleted.condition(Columns.EVENTS);
+    List<Events> events =
+        client.list(
+            Sql.of(
+                """
+                SELECT source, event_type AS type, count() AS events, min(event_time) AS first, max(event_time) AS last
+                FROM normalized_events WHERE %s GROUP BY source, type ORDER BY events DESC, source, type"""
+                    .formatted(selected)),
+            Events.class);
+    List<TableRows> tables = new ArrayList<>();
+    for (TypedTable table : TypedTables.list(client)) {
+      tables.add(rowsOf(client, table, deleted));
+    }
+    tables.removeIf(table -> table.rows() == 0);
+    String organisation = Selection.of(selection.org()).scope();
+    long all = count(client, "normalized_events WHERE " + organisation);
+    return new DeletionPreview(
+        draft,
+        events,
+        count(client, "rejected_events FINAL WHERE " + deleted.condition(Columns.REJECTS)),
+        tables,
+        all - events.stream().mapToLong(Events::events).sum(),
+        selection.where().filter(where -> where.contains("payload")).isEmpty()
+            ? 0
+            : count(
+                client,
+                "normalized_events WHERE payload.null AND " + selection.filter("event_time")),
+        unknownIds(client, selection));
+  }
+
+  private static TableRows rowsOf(ClickHouseClient client, TypedTable table, DeletedRows deleted) {
+    Columns columns = new Columns(table.rowSource(), "event_time", "received_at");
+    String selected = deleted.condition(columns);
+    long rows = count(client, table.storedName() + " WHERE " + selected);
+    if (rows == 0 || !table.hasKey()) {
+      return new TableRows(table.name(), rows, 0);
+    }
+    // The values are converted to text, because the hash of a NULL is NULL.
+    String key =
+        table.state().key().stream()
+            .map(name -> table.shownColumn(name).storedName())
+            .collect(Collectors.joining(", ", "sipHash64(toString(tuple(org, ", ")))"));
+    String objects =
+        """
+        (SELECT %1$s AS object FROM %2$s WHERE object IN (SELECT %1$s FROM %2$s WHERE %3$s)
+        GROUP BY object HAVING min(%3$s))"""
+            .formatted(key, table.storedName(), selected);
+    return new TableRows(table.name(), rows, count(client, objects));
+  }
+
+  private static List<String> unknownIds(ClickHouseClient client, Selection selection) {
+    List<String> unknown = new ArrayList<>(selection.ids());
+    for (String table : unknown.isEmpty() ? List.<String>of() : List.of("normalized", "rejected")) {
+      String found =
+          "SELECT arrayJoin([event_id, concat(org, ':', source, ':', event_id)]) FROM %s_events WHERE %s"
+              .formatted(
+                  table, selection.filter(table.equals("rejected") ? "received_at" : "event_time"));
+      unknown.removeAll(client.strings(Sql.of(found)));
+    }
+    return unknown;
+  }
+
+  private static long count(ClickHouseClient client, String from) {
+    return client.one(Sql.of("SELECT count() FROM " + from), Long.class);
+  }
+}

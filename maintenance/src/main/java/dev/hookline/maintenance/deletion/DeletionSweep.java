@@ -1,0 +1,317 @@
+package dev.hookline.maintenance.deletion;
+
+import dev.hookline.clients.changes.FeedPosition;
+import dev.hookline.clients.changes.TablePosition;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.Literals;
+import dev.hookline.clients.clickhouse.MutationRunner;
+import dev.hookline.clients.clickhouse.Replicas;
+import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.maintenance.table.MergeTreeTable;
+import dev.hookline.maintenance.table.RefreshJournal;
+import dev.hookline.maintenance.table.TableFailures;
+import dev.hookline.schema.ApplicationSchema;
+import dev.hookline.schema.DeletedRows;
+import dev.hookline.schema.DeletedRows.Columns;
+import dev.hookline.schema.Deletion;
+import dev.hookline.schema.Deletion.Kind;
+import dev.hookline.schema.EventHours;
+import dev.hookline.schema.PersonHours;
+import dev.hookline.schema.Schema;
+import dev.hookline.schema.objects.ObjectTable;
+import dev.hookline.tables.typed.TypedTable;
+import dev.hookline.tables.typed.TypedTables;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.function.Consumer;
+
+/**
+ * One pass that removes the rows of the recorded deletions from every table. Each step follows from
+ * the records and the remaining rows, so the pass can be killed, repeated or run twice at once.
+ * What can be found only through an event goes before the events, and what the worker copies from
+ * them goes afterwards.
+ */
+final class DeletionSweep {
+  private static final String EVENTS = FeedPosition.EVENTS;
+
+  /** The tables that say what was received, with the time of each row. */
+  private static final Map<String, String> RECEIPTS =
+      Map.of(
+          "hook_checks", "checked_until",
+          "missed_deliveries", "delivered_at",
+          "delivery_gaps", "started_at");
+
+  private static final String DECISION_KEY = "topic_id, kafka_partition, kafka_offset, reason";
+
+  /** A restored row keeps another server's block number, which the name of its part limits. */
+  private static final String IS_EARLIER_BLOCK =
+      """
+      least(_block_number, toUInt64(splitByChar('_', _part)[3]))
+          < {next_blocks:Array(Int64)}[indexOf({partitions:Array(String)}, _partition_id)]""";
+
+  private final ClickHouseClient writer;
+  private final DeletionLister lister;
+  private final RefreshJournal journal;
+  private final FeedPosition position;
+  private final Consumer<String> progress;
+  private final TableFailures failures = new TableFailures();
+  private final Set<String> changed = new HashSet<>();
+  private DeletedRows deleted;
+  private FeedPosition swept;
+
+  /** Takes a position up to which these deletions have left nothing to do, or the start. */
+  DeletionSweep(
+      ClickHouseClient writer,
+      DeletionLister lister,
+      RefreshJournal journal,
+      DeletedRows deleted,
+      FeedPosition swept,
+      Consumer<String> progress) {
+    this.writer = writer;
+    this.lister = lister;
+    this.journal = journal;
+    this.deleted = deleted;
+    this.position = FeedPosition.read(writer);
+    this.swept = position.isSameServerRun(swept) ? swept : FeedPosition.START;
+    this.progress = progress;
+  }
+
+  /** Returns the tables that can have deleted rows, and not those that change without an event. */
+  static Set<String> tables(FeedPosition position) {
+    Set<String> tables = new HashSet<>(position.tables());
+    tables.removeAll(Set.of("erasure_sweeps", "audits", "loss_checks", "receiving_checks"));
+    ApplicationSchema.INSTALLED.ifPresent(
+        schema -> tables.removeIf(table -> table.startsWith(schema.computedPrefix())));
+    return tables;
+  }
+
+  void run() {
+    // An insert adds its events before their keys and counts.
+    Replicas.awaitRunningInserts(writer, List.of(EVENTS));
+    List<String> months = find(EVENTS, deleted.condition(Columns.EVENTS));
+    if (!months.isEmpty()) {
+      progress.accept("recording the events");
+      deleted = lister.listCovered(deleted);
+      swept = FeedPosition.START; // their objects may have been written before the last pass
+    }
+    deleteCountsAndKeys(!months.isEmpty());
+    deleteObjects(!months.isEmpty());
+    deleteEvents(months);
+    deleteRejects();
+    correctPersonHours();
+    deleteTypedRows();
+  }
+
+  boolean hasChangedRows() {
+    return !changed.isEmpty();
+  }
+
+  /** Returns each table that could not be changed, with the cause. */
+  List<String> failures() {
+    return failures.messages();
+  }
+
+  /** Returns the position up to which {@link #run} has looked. */
+  FeedPosition position() {
+    return position;
+  }
+
+  DeletedRows deleted() {
+    return deleted;
+  }
+
+  /** A block that the sink sends again can bring back its keys and counts without its events. */
+  private void deleteCountsAndKeys(boolean hasEvents) {
+    String keys = "event_key IN (" + deleted.listed("event_key") + ")";
+    if (hasEvents) {
+      keys +=
+          " OR (payload_time, event_key) IN (SELECT payload_time, sipHash64(org, source, event_id) FROM %s WHERE %s)"
+              .formatted(qualified(EVENTS), deleted.byRule(Columns.EVENTS));
+    } else if (find("event_keys", keys).isEmpty()) {
+      return;
+    }
+    String covered = deleted.condition(Columns.EVENTS);
+    String inBlocks =
+        """
+        %s AND ingest_block IN (
+            SELECT ingest_block FROM %s WHERE %s UNION ALL SELECT ingest_block FROM %s WHERE event_key IN (%s))"""
+            .formatted(
+                deleted.inScope(Columns.EVENTS),
+                qualified(EVENTS),
+                covered,
+                qualified("event_keys"),
+                deleted.listed("event_key"));
+    String remaining = inBlocks + " AND NOT " + covered;
+    begin("events_by_hour");
+    writer.text(EventHours.recount(remaining), "TSV");
+    Replicas.delete(
+        writer,
+        "events_by_hour",
+        "%s AND (%s) NOT IN (%s)"
+            .formatted(inBlocks, EventHours.KEY, EventHours.keys(qualified(EVENTS), remaining)));
+    delete("event_keys", findInAll("event_keys", keys), keys);
+  }
+
+  private void deleteObjects(boolean hasEvents) {
+    DeletedRows all = deleted.of(Kind.ALL);
+    if (all.isEmpty()) {
+      return;
+    }
+    List<String> objects =
+        ObjectTable.all(writer).values().stream().map(ObjectTable::name).toList();
+    objects.forEach(table -> deleteFound(table, all.byId(Columns.EVENTS)));
+    RECEIPTS.forEach(
+        (table, time) ->
+            deleteFound(table, all.byRule(Columns.at("toDateTime64(" + time + ", 3)"))));
+    boolean isApplied =
+        objects.stream().anyMatch(changed::contains)
+            || (hasEvents && !find(EVENTS, all.condition(Columns.EVENTS)).isEmpty());
+    ApplicationSchema.INSTALLED.ifPresent(
+        application -> deleteFromApplication(application, all, isApplied));
+  }
+
+  /** The application computes the rows of a remaining source, or of a reused name, again. */
+  private void deleteFromApplication(
+      ApplicationSchema application, DeletedRows all, boolean isApplied) {
+    DeletedRows organisations = all.where(deletion -> deletion.source().isEmpty());
+    List<String> names = all.deletions().stream().map(Deletion::org).distinct().toList();
+    List<String> tables =
+        Schema.all().stream().skip(1).flatMap(schema -> schema.tables().stream()).toList();
+    for (MergeTreeTable table : MergeTreeTable.all(writer).values()) {
+      String time = application.writtenAt().get(table.name());
+      if (time != null) {
+        deleteFound(table.name(), organisations.byRule(Columns.at(time)));
+      } else if (isApplied && tables.contains(table.name()) && table.hasColumn("org")) {
+        String rows = "org IN " + Literals.of(names);
+        delete(table.name(), findInAll(table.name(), rows), rows);
+      }
+    }
+  }
+
+  /** An event that has arrived during this pass is left to the next, which also finds its key. */
+  private void deleteEvents(List<String> months) {
+    SortedMap<String, Long> last = position.table(EVENTS).lastBlocks();
+    Sql earlier =
+        Sql.of(IS_EARLIER_BLOCK)
+            .bind("partitions", last.keySet())
+            .bind("next_blocks", last.values().stream().map(block -> block + 1).toList());
+    deleteCovered(EVENTS, Columns.EVENTS, months, earlier);
+  }
+
+  private void deleteRejects() {
+    String covered = deleted.condition(Columns.REJECTS);
+    List<String> partitions = find("rejected_events", covered);
+    if (!partitions.isEmpty()) {
+      String decisions =
+          "(%1$s) IN (SELECT %1$s FROM %2$s WHERE %3$s)"
+              .formatted(DECISION_KEY, qualified("rejected_events"), covered);
+      delete("reject_decisions", findInAll("reject_decisions", decisions), decisions);
+      deleteCovered("rejected_events", Columns.REJECTS, partitions, Sql.of("true"));
+    }
+  }
+
+  /**
+   * The job's open windows still count the events of a deleted organisation. If its name is used
+   * again, such an hour is counted again whenever it differs from the events.
+   */
+  private void correctPersonHours() {
+    String table = "employee_metrics_hourly";
+    deleteFound(table, deleted.of(Kind.BEFORE).byRule(Columns.at("hour")));
+    DeletedRows all = deleted.of(Kind.ALL);
+    if (all.isEmpty()) {
+      return;
+    }
+    // An event counts if its time is up to a day after its receipt.
+    String hours = all.byRule(Columns.at("hour - 86400"));
+    String events =
+        all.byRule(Columns.at("toDateTime64(toStartOfHour(event_time, 'UTC'), 3) - 86400"))
+            + " AND NOT late AND NOT "
+            + deleted.condition(Columns.EVENTS);
+    if (!(find(table, hours).isEmpty() && find(EVENTS, events).isEmpty())
+        && PersonHours.differ(writer, hours, events)) {
+      delete(table, findInAll(table, hours), hours);
+      writer.text(PersonHours.recount(events), "TSV");
+    }
+  }
+
+  private void deleteTypedRows() {
+    List<TypedTable> tables = TypedTables.list(writer);
+    // A running fill may have read an event before its deletion.
+    Replicas.awaitRunningInserts(writer, tables.stream().map(TypedTable::storedName).toList());
+    for (TypedTable table : tables) {
+      String name = table.storedName();
+      Columns columns = new Columns(table.rowSource(), "event_time", "received_at");
+      failures.attempt(
+          name,
+          () ->
+              deleteCovered(name, columns, find(name, deleted.condition(columns)), Sql.of("true")));
+    }
+  }
+
+  /** The rules go first, because each replica can apply them by itself in one mutation. */
+  private void deleteCovered(String table, Columns columns, List<String> partitions, Sql limit) {
+    for (boolean isRule : partitions.isEmpty() ? List.<Boolean>of() : List.of(true, false)) {
+      Sql rows =
+          Sql.of((isRule ? deleted.byRule(columns) : deleted.byId(columns)) + " AND ${limit}")
+              .with("limit", limit);
+      List<String> found = partitionsWith(table, rows);
+      if (!found.isEmpty()) {
+        begin(table);
+        if (isRule) {
+          new MutationRunner(writer, table).in(found).delete(rows);
+        } else {
+          Replicas.delete(writer, table, found, rows);
+        }
+      }
+    }
+  }
+
+  private void deleteFound(String table, String condition) {
+    delete(table, find(table, condition), condition);
+  }
+
+  private void delete(String table, List<String> partitions, String condition) {
+    if (!partitions.isEmpty()) {
+      begin(table);
+      Replicas.delete(writer, table, partitions, Sql.of(condition));
+    }
+  }
+
+  private void begin(String table) {
+    progress.accept("deleting in " + table);
+    if (changed.add(table)) {
+      journal.beforeChange(table);
+    }
+  }
+
+  /** Returns the partitions with matching rows in the parts that an earlier pass has not seen. */
+  private List<String> find(String table, String condition) {
+    if (condition.equals("false")) {
+      return List.of();
+    }
+    TablePosition before = swept.table(table);
+    TablePosition now = position.table(table);
+    if (before.uuid().isEmpty() || !now.continues(before)) {
+      return findInAll(table, condition);
+    }
+    Sql rows = Sql.of("(" + condition + ") AND NOT (${seen})").with("seen", before.coveredParts());
+    return now.version() == before.version() ? List.of() : partitionsWith(table, rows);
+  }
+
+  private List<String> findInAll(String table, String condition) {
+    return partitionsWith(table, Sql.of(condition));
+  }
+
+  private List<String> partitionsWith(String table, Sql rows) {
+    return writer.strings(
+        Sql.of("SELECT DISTINCT _partition_id FROM " + table + " WHERE ${rows}")
+            .with("rows", rows));
+  }
+
+  private String qualified(String table) {
+    return writer.database() + "." + table;
+  }
+}

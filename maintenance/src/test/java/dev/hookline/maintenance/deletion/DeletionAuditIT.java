@@ -1,0 +1,73 @@
+package dev.hookline.maintenance.deletion;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.hookline.audit.AuditReport;
+import dev.hookline.audit.AuditedLog;
+import dev.hookline.tables.TableErasure;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/**
+ * The log has events of GitHub from May 2024, a redelivery, an event without a time, and rejects.
+ */
+class DeletionAuditIT extends AuditedLog {
+
+  @Test
+  void aCutOffIsNoLossButAnotherMissingEventIs() throws InterruptedException {
+    DeletionService deletions = service();
+    deletions.cutOff("acme", "github", Instant.parse("2024-05-01T11:00:00Z"));
+    deletions.sweep(step -> {});
+
+    assertThat(count("normalized_events")).isZero();
+    assertThat(count("employee_metrics_hourly")).isZero();
+    assertThat(count("accounts")).as("the objects stay").isPositive();
+    AuditReport report = audit(TIMEOUT);
+    assertThat(report.passed()).as(report.toJson().toString()).isTrue();
+
+    run("ALTER TABLE rejected_events DELETE WHERE event_id = 'odd' SETTINGS mutations_sync = 2");
+    assertThat(audit(TIMEOUT).findings().lost()).isEqualTo(1);
+  }
+
+  @Test
+  void anOrganisationGoesWithItsObjectsAndRejects() throws InterruptedException {
+    DeletionService deletions = service();
+    Selection single =
+        new Selection(
+            "acme",
+            Optional.empty(),
+            Optional.empty(),
+            List.of("a"),
+            Optional.empty(),
+            Optional.empty());
+    assertThatThrownBy(() -> deletions.preview(single))
+        .hasMessageContaining("single events of github");
+
+    deletions.delete(deletions.preview(Selection.of("acme")));
+    deletions.sweep(step -> {});
+
+    for (String table :
+        List.of(
+            "normalized_events",
+            "events_by_hour",
+            "employee_metrics_hourly",
+            "accounts",
+            "rejected_events")) {
+      assertThat(count(table)).as(table).isZero();
+    }
+    AuditReport report = audit(TIMEOUT);
+    assertThat(report.passed()).as(report.toJson().toString()).isTrue();
+  }
+
+  private static DeletionService service() {
+    return new DeletionService(writer(), Optional.empty(), new TableErasure(writer(), line -> {}));
+  }
+
+  private static long count(String table) {
+    return Long.parseLong(
+        writer().text("SELECT count() FROM " + table + " WHERE org = 'acme'", "TSV").strip());
+  }
+}

@@ -1,0 +1,88 @@
+package dev.hookline.worker;
+
+import dev.hookline.clients.HooklineException;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.maintenance.erasure.ErasureService;
+import dev.hookline.task.PeriodicTask;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Collections;
+import java.util.List;
+
+/**
+ * Records a cut-off for each source that has events from before its retention, as {@code hookline
+ * delete --before} would. The {@link ErasureTask} then deletes them.
+ */
+final class EventRetentionTask implements PeriodicTask {
+  static final Duration INTERVAL = Duration.ofMinutes(10);
+
+  /** A source stays known after its last event has gone. */
+  private static final String SOURCES =
+      """
+      SELECT org, source, min(time) AS first FROM (
+          SELECT org, source, hour AS time FROM events_by_hour
+          UNION ALL SELECT org, source, received_at FROM rejected_events WHERE toUnixTimestamp64Milli(received_at) > 0
+          UNION ALL SELECT org, source, now64(3) FROM deletions)
+      WHERE org != '' AND source != '' GROUP BY org, source""";
+
+  private record Source(String org, String source, Instant first) {}
+
+  private final ClickHouseClient writer;
+  private final ErasureService erasures;
+  private final EventRetention retention;
+  private final Clock clock;
+  private String warning = "";
+
+  EventRetentionTask(
+      ClickHouseClient writer, ErasureService erasures, EventRetention retention, Clock clock) {
+    this.writer = writer;
+    this.erasures = erasures;
+    this.retention = retention;
+    this.clock = clock;
+  }
+
+  @Override
+  public void runOnce() {
+    List<Source> sources = writer.list(Sql.of(SOURCES), Source.class);
+    List<String> unknown =
+        retention.bySource().keySet().stream()
+            .filter(name -> sources.stream().noneMatch(s -> EventRetention.names(name, s.source())))
+            .toList();
+    warning =
+        unknown.isEmpty()
+            ? ""
+            : "eventRetentionBySource names %s, but no such source has events; correct or remove it"
+                .formatted(String.join(", ", unknown));
+    // The earlier of two clocks, so that one wrong clock deletes nothing early.
+    Instant serverTime = writer.one(Sql.of("SELECT now64(3)"), Instant.class);
+    Instant now = Collections.min(List.of(clock.instant(), serverTime));
+    for (Source source : sources) {
+      // Whole days, because a mutation rewrites each part that it changes.
+      Instant cutOff =
+          retention
+              .of(source.source())
+              .map(time -> now.minus(time).truncatedTo(ChronoUnit.DAYS))
+              .orElse(Instant.MIN);
+      if (source.first().isBefore(cutOff)) {
+        // With a misspelled name, the general retention would delete what should be kept.
+        if (unknown.stream().anyMatch(retention::isLonger)) {
+          throw HooklineException.error("no event is deleted, because " + warning);
+        }
+        erasures.deletions().cutOff(source.org(), source.source(), cutOff);
+      }
+    }
+  }
+
+  @Override
+  public String warning() {
+    return warning;
+  }
+
+  @Override
+  public void close() {
+    erasures.close();
+  }
+}
