@@ -101,6 +101,7 @@ x-command: &command
     HOOKLINE_CONNECTIONS: /var/lib/hookline/connections
     HOOKLINE_APPLICATION_RULES: /etc/hookline/application-rules
     HOOKLINE_GATEWAY_CONFIG: /etc/hookline/gateway.yaml
+    HOOKLINE_HASH_KEY: "${HOOKLINE_HASH_KEY:-}"
     HOOKLINE_GITHUB_SECRET: "${HOOKLINE_GITHUB_SECRET:-}"
     HOOKLINE_JIRA_SECRET: "${HOOKLINE_JIRA_SECRET:-}"
     HOOKLINE_GIT_SECRET: "${HOOKLINE_GIT_SECRET:-}"
@@ -129,6 +130,7 @@ services:
     network_mode: none
     mem_limit: 256m
     environment:
+      HOOKLINE_HASH_KEY: "${HOOKLINE_HASH_KEY:-}"
       HOOKLINE_KAFKA: "${HOOKLINE_KAFKA:-}"
       HOOKLINE_CLICKHOUSE: "${HOOKLINE_CLICKHOUSE:-}"
     volumes:
@@ -151,6 +153,7 @@ services:
     stop_grace_period: 30s
     environment: &gateway-environment
       HOOKLINE_LISTEN_HOST: 0.0.0.0
+      HOOKLINE_HASH_KEY: "${HOOKLINE_HASH_KEY:-}"
       HOOKLINE_CREDENTIALS: /var/lib/hookline/credentials
       HOOKLINE_CONNECTIONS: /var/lib/hookline/connections
       HOOKLINE_KAFKA: "${HOOKLINE_KAFKA:-kafka:9092}"

@@ -41,7 +41,7 @@ spec:
             {{- include "hookline.env" (list $
                   "HOOKLINE_MIGRATION_PASSWORD" "HOOKLINE_JOB_PASSWORD"
                   "HOOKLINE_ANALYST_PASSWORD" "HOOKLINE_AUDITOR_PASSWORD" "HOOKLINE_WRITER_PASSWORD" "HOOKLINE_OUTBOX_PASSWORD?"
-                  "HOOKLINE_ERASURE_KEY?" "HOOKLINE_BACKUP_ACCESS_KEY_ID?" "HOOKLINE_BACKUP_SECRET_ACCESS_KEY?") | indent 12 }}
+                  "HOOKLINE_ERASURE_KEY?" "HOOKLINE_HASH_KEY?" "HOOKLINE_BACKUP_ACCESS_KEY_ID?" "HOOKLINE_BACKUP_SECRET_ACCESS_KEY?") | indent 12 }}
           volumeMounts:
             {{- include "hookline.volumeMounts" $ | nindent 12 }}
             - {name: admin-token, mountPath: /etc/hookline-credentials, readOnly: true}

@@ -41,7 +41,7 @@ spec:
           env:
             - {name: HOOKLINE_CREDENTIALS, value: /etc/hookline-credentials}
             - {name: HOOKLINE_CONNECTIONS, value: /etc/hookline-connections}
-            {{- include "hookline.env" (list $ "HOOKLINE_REDIS_PASSWORD?" "HOOKLINE_OUTBOX_PASSWORD?") | indent 12 }}
+            {{- include "hookline.env" (list $ "HOOKLINE_REDIS_PASSWORD?" "HOOKLINE_OUTBOX_PASSWORD?" "HOOKLINE_HASH_KEY?") | indent 12 }}
             {{- with .Values.gateway.heapMiB }}
             {{- include "hookline.heap" . | nindent 12 }}
             {{- end }}

@@ -5,8 +5,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.cli.CliPlugin;
 import dev.hookline.cli.Progress;
 import dev.hookline.cli.Terminal;
+import dev.hookline.cli.installation.HashKeyCheck;
 import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.ExitCode;
+import dev.hookline.config.HashKey;
 import dev.hookline.maintenance.erasure.ErasureService;
 import dev.hookline.maintenance.erasure.PersonSearch;
 import dev.hookline.maintenance.erasure.RemainingNameCollector;
@@ -15,7 +17,9 @@ import java.io.Console;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -76,6 +80,9 @@ public final class EraseCommand extends JsonCommand {
     try (ErasureService erasures = installation.erasures()) {
       PersonSearch.Result person;
       ErasureService.Preview preview;
+      Optional<HashKey> key =
+          new HashKeyCheck(installation, context.environment()).key(terminal::log);
+      List<Term> terms;
       try (Progress progress = terminal.progress("search")) {
         PersonSearch.Request request = new PersonSearch.Request(given, words, everywhere, !only);
         PersonSearch.Result found =
@@ -83,16 +90,20 @@ public final class EraseCommand extends JsonCommand {
         person =
             new PersonSearch.Result(
                 erasures.keepWords(found.terms(), everywhere), found.accounts());
-        preview = erasures.preview(person.terms(), progress);
+        terms = new ArrayList<>(person.terms());
+        if (key.isPresent()) {
+          terms.addAll(hashesOf(person.terms(), key.get()));
+        }
+        preview = erasures.preview(terms, progress);
       }
-      printPreview(terminal, person, preview);
+      printPreview(terminal, person, terms.size() > person.terms().size(), preview);
       preview.tables().forEach(terminal::print);
       if (!yes && !confirm()) {
         terminal.print("nothing is erased; to erase, add --yes");
         terminal.result(toJson(person, preview, preview.rows()).put("erased", false));
         return ExitCode.CHECK_FAILED;
       }
-      erasures.add(person.terms());
+      erasures.add(terms);
       Map<String, Long> rows;
       try (Progress progress = terminal.progress("erase")) {
         rows = erasures.sweep(progress);
@@ -109,10 +120,34 @@ public final class EraseCommand extends JsonCommand {
     }
   }
 
+  /**
+   * Returns what a source's {@code hash} makes of the terms that are not ordinary words. A string
+   * is also hashed as it was given, because a term lacks the plus of a telephone number, for
+   * example.
+   */
+  private List<Term> hashesOf(List<Term> terms, HashKey key) {
+    return terms.stream()
+        .filter(term -> !term.isWord())
+        .flatMap(
+            term ->
+                Stream.concat(
+                        Stream.of(term.text()),
+                        given.stream().filter(text -> Term.normalize(text).equals(term.text())))
+                    .map(text -> new Term(key.hash(text), /* isWord= */ false, term.origin())))
+        .distinct()
+        .toList();
+  }
+
   private static void printPreview(
-      Terminal terminal, PersonSearch.Result person, ErasureService.Preview preview) {
+      Terminal terminal,
+      PersonSearch.Result person,
+      boolean hasHashes,
+      ErasureService.Preview preview) {
     terminal.print("These strings get a placeholder, in all organisations and providers:");
     person.terms().forEach(term -> terminal.print(describe(term)));
+    if (hasHashes) {
+      terminal.print("So do their hashes, except those of ordinary words.");
+    }
     if (!person.accounts().isEmpty()) {
       terminal.print("These accounts lose their login. Check that all belong to the person:");
       person.accounts().forEach(account -> terminal.print("  " + account));

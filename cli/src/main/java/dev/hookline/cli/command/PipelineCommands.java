@@ -18,7 +18,7 @@ public final class PipelineCommands implements CliPlugin {
         List.of(
             ConnectCommand.class, SendCommand.class, ReconcileCommand.class, TableCommand.class),
         CommandGroup.ASK,
-        List.of(QueryCommand.class),
+        List.of(QueryCommand.class, HashCommand.class),
         CommandGroup.CHECK,
         List.of(AuditCommand.class, RejectsCommand.class, AlertsCommand.class, OutboxCommand.class),
         CommandGroup.MAINTAIN,

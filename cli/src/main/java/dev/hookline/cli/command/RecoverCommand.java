@@ -8,6 +8,7 @@ import dev.hookline.cli.LocalInstallation;
 import dev.hookline.cli.Progress;
 import dev.hookline.cli.Terminal;
 import dev.hookline.cli.installation.FileCheck;
+import dev.hookline.cli.installation.HashKeyCheck;
 import dev.hookline.cli.installation.Installation;
 import dev.hookline.cli.installation.InstallationMigrator;
 import dev.hookline.cli.installation.MigrationCheck;
@@ -136,6 +137,7 @@ public final class RecoverCommand extends JsonCommand {
           "the recovery is incomplete, and the job may be stopped; run it again: " + e.getMessage(),
           e);
     }
+    new HashKeyCheck(installation, context.environment()).afterRestore(terminal::log);
     audit.print(result.audit(), result.losses());
     report(terminal, backup, result);
     return exitCode(result, hasAllTables);

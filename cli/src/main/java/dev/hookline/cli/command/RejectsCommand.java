@@ -10,6 +10,7 @@ import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.ControlCharacters;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.flink.FlinkClient;
+import dev.hookline.config.HashKeyStore;
 import dev.hookline.contract.RejectReason;
 import dev.hookline.maintenance.erasure.ErasureFilter;
 import dev.hookline.maintenance.rejects.RejectFilter;
@@ -124,7 +125,8 @@ public final class RejectsCommand extends ContextCommand {
             installation.kafka(),
             table,
             jobRuns,
-            org -> installation.organisation(org, context.environment()))) {
+            org -> installation.organisation(org, context.environment()),
+            new HashKeyStore(installation.connectionStore(), context.environment()))) {
       replay.run(
           filter,
           outcome -> {

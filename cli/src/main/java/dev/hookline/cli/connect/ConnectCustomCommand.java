@@ -29,7 +29,7 @@ final class ConnectCustomCommand extends ConnectSenderCommand {
       paramLabel = "FILE",
       description =
           "The YAML file that describes the sender. The source is named after the file, so"
-              + " billing.yaml becomes custom-billing. For a shipped source, such as stripe.yaml, the file may have only 'redact'.")
+              + " billing.yaml becomes custom-billing. For a shipped source, such as stripe.yaml, the file may have only 'redact' and 'hash'.")
   private Path file;
 
   ConnectCustomCommand() {
@@ -81,11 +81,11 @@ final class ConnectCustomCommand extends ConnectSenderCommand {
   private static void warnOfExposedFields(
       SourceDescription current, SourceDescription next, Terminal terminal) {
     List<String> exposed =
-        current.redact().stream().filter(path -> !next.redact().contains(path)).toList();
+        current.hiddenPaths().stream().filter(path -> !next.hiddenPaths().contains(path)).toList();
     if (!exposed.isEmpty()) {
       terminal.log(
-          "warning: 'redact' no longer lists %s. Unless another path covers these fields, add them to the file and run this again."
-              .formatted(exposed));
+          "warning: '%s' no longer lists %s. Unless another path covers these fields, add them to the file and run this again."
+              .formatted(current.redact().containsAll(exposed) ? "redact" : "hash", exposed));
     }
   }
 }

@@ -8,9 +8,12 @@ import dev.hookline.audit.AuditedLog;
 import dev.hookline.cli.CommandRun;
 import dev.hookline.cli.TestInstallation;
 import dev.hookline.clients.kafka.WebhookLog;
+import dev.hookline.config.HashKey;
+import dev.hookline.config.HashKeyStore;
 import dev.hookline.contract.ContentHash;
 import dev.hookline.contract.ContentType;
 import dev.hookline.contract.EventIdentity;
+import dev.hookline.contract.Headers;
 import dev.hookline.contract.RecordCodec;
 import dev.hookline.contract.Topics;
 import dev.hookline.contract.WebhookRecord;
@@ -25,6 +28,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -227,6 +231,33 @@ class RejectsCommandIT extends AuditedLog {
   }
 
   @Test
+  void aReplayHashesAValueExactlyOnce() throws Exception {
+    HashKeyStore keys = new HashKeyStore(Optional.of(home.resolve("connections")), Map.of());
+    installation.set("connectionStore", "connections");
+    describe("crm", "each: events, id: id, hash: [to]");
+    sendReject("crm", "1", "invalid_header", "{\"id\":1,\"to\":\"ada\"}");
+    assertThat(rejects("replay --org crm").out()).contains("hash key is missing", "0 replayed");
+    keys.generateOnce();
+    HashKey key = keys.read();
+    String hashed = "{\"id\":%d,\"to\":\"" + key.hash("ada") + "\"}";
+
+    assertThat(rejects("replay --org crm").out()).contains("1 replayed");
+
+    var replayed = recordsOf("crm:custom-woo:1").get(1);
+    assertThat(replayed.value()).asString(UTF_8).isEqualTo(hashed, 1);
+    String hookId = new String(replayed.headers().lastHeader(Headers.HOOK_ID).value(), UTF_8);
+    for (int id : List.of(2, 3)) {
+      sendReject(
+          new EventIdentity("crm", "custom-woo", "" + id),
+          id == 2 ? hookId : "redact-00000000-hash-00000000-" + key.id(),
+          "invalid_header",
+          String.format(hashed, id));
+    }
+    assertThat(rejects("replay --org crm").out()).contains("another 'hash' list", "1 replayed");
+    assertThat(recordsOf("crm:custom-woo:2").get(1).value()).asString(UTF_8).isEqualTo(hashed, 2);
+  }
+
+  @Test
   void aReplayStoresNoValuesOfGitLabsVariables() throws Exception {
     String body = "{\"object_attributes\":{\"variables\":[{\"key\":\"A\",\"value\":%s}]}}";
     sendReject(new EventIdentity("ci", "gitlab", "1"), "invalid_header", body.formatted("\"ada\""));
@@ -250,12 +281,17 @@ class RejectsCommandIT extends AuditedLog {
   }
 
   private static void sendReject(EventIdentity event, String reason, String json) throws Exception {
+    sendReject(event, "", reason, json);
+  }
+
+  private static void sendReject(EventIdentity event, String hookId, String reason, String json)
+      throws Exception {
     byte[] body = json.getBytes(UTF_8);
     WireRecord wire =
         RecordCodec.encode(
             new WebhookRecord(
                 event,
-                "",
+                hookId,
                 event.eventId(),
                 "event",
                 ContentType.JSON,

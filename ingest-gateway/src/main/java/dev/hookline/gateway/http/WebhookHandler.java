@@ -1,5 +1,6 @@
 package dev.hookline.gateway.http;
 
+import dev.hookline.config.HashKeyStore;
 import dev.hookline.contract.RecordLimit;
 import dev.hookline.contract.WebhookRecord;
 import dev.hookline.gateway.authenticate.Authenticator;
@@ -75,7 +76,8 @@ public final class WebhookHandler {
       MonthLimit months) {
     this.months = months;
     this.authenticator = authenticator;
-    this.parser = new DeliveryParser(recordLimit, metrics::hasClockError);
+    this.parser =
+        new DeliveryParser(recordLimit, metrics::hasClockError, HashKeyStore.of(System.getenv()));
     this.claims = claims;
     this.publisher = publisher;
     this.writers = writers;

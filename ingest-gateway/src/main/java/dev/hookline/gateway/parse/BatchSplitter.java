@@ -58,7 +58,7 @@ final class BatchSplitter {
   private BatchSplitter(byte[] body, SourceDescription description, JsonParser parser) {
     this.body = body;
     this.path = description.batchKeys();
-    this.requiresArray = !path.isEmpty() && !description.redact().isEmpty();
+    this.requiresArray = !path.isEmpty() && !description.hiddenPaths().isEmpty();
     this.parser = parser;
   }
 
@@ -151,7 +151,7 @@ final class BatchSplitter {
   private void add(int start, boolean isInArray) throws IOException, EarlyResponse {
     if (requiresArray && !isInArray) {
       throw malformed(
-          "expected an array at '%s', which 'redact' needs; send the events in that array, even a single one, or correct 'each' in your own description"
+          "expected an array at '%s', which 'redact' and 'hash' need; send the events in that array, even a single one, or correct 'each' in your own description"
               .formatted(String.join(".", path)));
     }
     if (elements.size() == MAX_ELEMENTS) {

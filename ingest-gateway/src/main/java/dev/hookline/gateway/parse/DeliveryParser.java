@@ -2,6 +2,7 @@ package dev.hookline.gateway.parse;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import dev.hookline.config.HashKeyStore;
 import dev.hookline.contract.ContentHash;
 import dev.hookline.contract.ContentType;
 import dev.hookline.contract.EventIdentity;
@@ -42,8 +43,8 @@ import java.util.OptionalInt;
 import java.util.function.BooleanSupplier;
 
 /**
- * Builds the Kafka records of an authenticated delivery. Payloads are redacted here, so nothing
- * that follows, including the content hash, sees a removed value.
+ * Builds the Kafka records of an authenticated delivery. Payloads are redacted and hashed here, so
+ * nothing that follows, including the content hash, sees a removed value.
  */
 public final class DeliveryParser {
 
@@ -55,8 +56,11 @@ public final class DeliveryParser {
 
   private final RecordLimit recordLimit;
   private final BooleanSupplier clockMayBeWrong;
+  private final HashKeyStore hashKeys;
 
-  public DeliveryParser(RecordLimit recordLimit, BooleanSupplier clockMayBeWrong) {
+  public DeliveryParser(
+      RecordLimit recordLimit, BooleanSupplier clockMayBeWrong, HashKeyStore hashKeys) {
+    this.hashKeys = hashKeys;
     this.recordLimit = recordLimit;
     this.clockMayBeWrong = clockMayBeWrong;
   }
@@ -82,7 +86,7 @@ public final class DeliveryParser {
       throw EarlyResponse.busy();
     }
     source.rateLimit().ifPresent(limit -> limit.charge(Math.max(0, slices.size() - 1)));
-    return parseBatch(provider, delivery, slices);
+    return parseBatch(provider, delivery, slices, new RequestRedactor(provider, hashKeys, permit));
   }
 
   private static void checkEncoding(Delivery delivery) throws EarlyResponse {
@@ -135,9 +139,13 @@ public final class DeliveryParser {
     // Redaction drops the other fields of a form, because they could contain a copy of a redacted
     // value.
     WebhookRecord record =
-        isRedacted
-            ? redactedRecord((CustomProvider) provider, delivery.withBody(body.json()), 0)
-            : record(delivery, contentType, (Identified) result, 0);
+        isRedacted && provider instanceof CustomProvider custom
+            ? redactedRecord(
+                custom,
+                delivery.withBody(body.json()),
+                0,
+                new RequestRedactor(custom, hashKeys, permit))
+            : record(delivery, contentType, (Identified) result, "", 0);
     Optional<PathMatcher> credentials =
         provider.credentials().filter(paths -> paths.matches(body.json()));
     if (credentials.isPresent()) {
@@ -187,7 +195,8 @@ public final class DeliveryParser {
    * Builds all records before the first one is published, so nothing is stored if the batch is
    * refused.
    */
-  private Submission parseBatch(CustomProvider provider, Delivery batch, List<Slice> slices)
+  private Submission parseBatch(
+      CustomProvider provider, Delivery batch, List<Slice> slices, RequestRedactor redactor)
       throws EarlyResponse {
     List<WebhookRecord> records = new ArrayList<>();
     Map<String, String> contentHashes = new HashMap<>();
@@ -197,7 +206,7 @@ public final class DeliveryParser {
     for (int position = 0; position < slices.size(); position++) {
       Slice slice = slices.get(position);
       WebhookRecord record =
-          redactedRecord(provider, batch.withBody(slice.payload(batch.body())), position);
+          redactedRecord(provider, batch.withBody(slice.payload(batch.body())), position, redactor);
       if (!recordLimit.fits(record)) {
         throw tooLarge("at byte " + slice.start() + ", the element", record);
       }
@@ -228,28 +237,36 @@ public final class DeliveryParser {
    * Redacts a JSON payload, if its source asks for that, and identifies the result. A description
    * cannot remove the id, the type or the time, so those are the same as before.
    */
-  private static WebhookRecord redactedRecord(CustomProvider provider, Delivery event, int position)
+  private static WebhookRecord redactedRecord(
+      CustomProvider provider, Delivery event, int position, RequestRedactor redactor)
       throws EarlyResponse {
-    byte[] payload =
-        provider.redaction().map(paths -> paths.apply(event.body())).orElse(event.body());
+    byte[] payload = redactor.apply(event.body());
     Identified identified = provider.identifyElement(event, payload);
     if (identified.deliveryId().equals(CustomSources.MISSING_ID)
-        && !provider.description().redact().isEmpty()) {
+        && !provider.description().hiddenPaths().isEmpty()) {
       // A hash could not tell redacted events apart.
       throw new EarlyResponse(
           Problem.UNIDENTIFIED,
-          ("element %d of the batch has no usable id in %s, which 'redact' needs; nothing is stored."
+          ("element %d of the batch has no usable id in %s, which '%s' needs; nothing is stored."
                   + " Send an id, or correct 'id' or 'each' in the description")
-              .formatted(position + 1, provider.description().id()));
+              .formatted(
+                  position + 1,
+                  provider.description().id(),
+                  provider.description().hidingSetting()));
     }
-    return record(event.withBody(payload), ContentType.JSON, identified, position);
+    return record(
+        event.withBody(payload), ContentType.JSON, identified, redactor.hookIdSuffix(), position);
   }
 
   private static WebhookRecord record(
-      Delivery delivery, ContentType contentType, Identified identified, int batchPosition) {
+      Delivery delivery,
+      ContentType contentType,
+      Identified identified,
+      String hookIdSuffix,
+      int batchPosition) {
     return new WebhookRecord(
         new EventIdentity(delivery.org(), delivery.source(), identified.eventId()),
-        identified.hookId(),
+        identified.hookId() + hookIdSuffix,
         identified.deliveryId(),
         identified.eventType(),
         contentType,

@@ -21,6 +21,7 @@ public enum Problem {
   TOO_MANY_MONTHS(429, "months", "The organisation's events have times in too many months"),
   BUSY(503, "busy", "The gateway is busy"),
   NOT_CONFIRMED(503, "not-confirmed", "Kafka has not confirmed the event"),
+  HASH_KEY(503, "hash-key", "The key for hashed fields cannot be used"),
   INTERNAL(503, "internal", "Internal error");
 
   private static final String PREFIX = "urn:hookline:problem:";
@@ -57,6 +58,7 @@ public enum Problem {
           UNSUPPORTED_MEDIA_TYPE,
           RATE_LIMITED,
           TOO_MANY_MONTHS,
+          HASH_KEY,
           NOT_CONFIRMED ->
           true;
       default -> false;

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.hookline.config.HashKeyStore;
 import dev.hookline.config.SettingException;
 import dev.hookline.config.Settings;
 import dev.hookline.contract.ContentHash;
@@ -225,7 +226,7 @@ class RedactionTest {
     Authenticator authenticator =
         new Authenticator(
             new OrganisationRegistry(Map.of("acme", organisation), new GatewayMetrics()));
-    return new DeliveryParser(RecordLimit.DEFAULT, () -> false)
+    return new DeliveryParser(RecordLimit.DEFAULT, () -> false, HashKeyStore.of(Map.of()))
         .parse(
             authenticator.authenticate(delivery),
             delivery,

@@ -3,30 +3,41 @@ package dev.hookline.maintenance.rejects;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.hookline.clients.HooklineException;
+import dev.hookline.config.HashKey;
+import dev.hookline.config.HashKeyStore;
+import dev.hookline.config.SettingException;
 import dev.hookline.contract.EventIdentity;
 import dev.hookline.contract.JsonBody;
 import dev.hookline.contract.MalformedBodyException;
+import dev.hookline.contract.Topics;
 import dev.hookline.contract.WebhookRecord;
 import dev.hookline.maintenance.rejects.ReplayRecordFactory.NotReplayableException;
 import dev.hookline.provider.custom.CustomProvider;
 import dev.hookline.provider.custom.Redaction;
+import dev.hookline.provider.json.JsonHasher;
 import dev.hookline.secrets.OrganisationConfig;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.regex.Matcher;
 
 /**
  * Applies a custom source's current description to an event that was rejected under an earlier one.
- * The event is redacted, because a replay bypasses the gateway. A conflict also gets a new
- * identity, if the {@code id} in the description was not unique and the user has corrected it.
+ * The event is redacted and hashed, because a replay bypasses the gateway. A conflict also gets a
+ * new identity, if the {@code id} in the description was not unique and the user has corrected it.
  */
 final class CustomEventRewriter {
 
   private final RejectTable table;
   private final Function<String, OrganisationConfig> organisations;
+  private final HashKeyStore hashKeys;
   private final Map<String, OrganisationConfig> loaded = new HashMap<>();
 
-  CustomEventRewriter(RejectTable table, Function<String, OrganisationConfig> organisations) {
+  CustomEventRewriter(
+      RejectTable table,
+      Function<String, OrganisationConfig> organisations,
+      HashKeyStore hashKeys) {
+    this.hashKeys = hashKeys;
     this.table = table;
     this.organisations = organisations;
   }
@@ -34,7 +45,7 @@ final class CustomEventRewriter {
   /** Returns the record to send for a rejected one. */
   WebhookRecord rewrite(WebhookRecord rejected, boolean isConflict) throws NotReplayableException {
     CustomProvider provider = provider(rejected.identity());
-    if (provider.description().redact().isEmpty()) {
+    if (provider.description().hiddenPaths().isEmpty()) {
       return isConflict ? withNewIdentity(provider, rejected) : rejected;
     }
     WebhookRecord record = redact(provider, rejected);
@@ -69,22 +80,47 @@ final class CustomEventRewriter {
         event.source() + " has no description any more; connect it again, or drop it");
   }
 
-  private static WebhookRecord redact(CustomProvider provider, WebhookRecord record)
+  private WebhookRecord redact(CustomProvider provider, WebhookRecord record)
       throws NotReplayableException {
     Redaction redaction = provider.redaction().orElseThrow();
     byte[] json;
     try {
       JsonBody.validate(record.contentType(), record.body());
-      json = redaction.apply(JsonBody.json(record.contentType(), record.body()));
+      json = JsonBody.json(record.contentType(), record.body());
     } catch (MalformedBodyException e) {
       throw new NotReplayableException("it cannot be redacted (" + e.getMessage() + "); drop it");
+    }
+    Matcher hashed = Redaction.HASHED_HOOK_ID.matcher(record.hookId());
+    String suffix = hashed.matches() ? hashed.group(1) : "";
+    if (redaction.hashes() && suffix.isEmpty()) {
+      JsonHasher hasher = redaction.hasher(json);
+      if (hasher.size() > Topics.MAX_BODY_BYTES) {
+        throw new NotReplayableException("with its hashes it would exceed 25 MiB; drop it");
+      }
+      HashKey key = hashKey();
+      json = hasher.apply(key);
+      suffix = redaction.hashSuffix(key);
+    } else if (redaction.hashes() && !suffix.equals(redaction.hashSuffix(hashKey()))) {
+      // A hash cannot be told from a value that still needs one.
+      throw new NotReplayableException(
+          "it was hashed with another 'hash' list or key; drop it, and have the sender redeliver it");
+    } else {
+      json = redaction.remove(json);
     }
     // A record does not say whether it is an element, or a body in which 'each' found none.
     if (!provider.description().batchKeys().isEmpty() && redaction.matchesNestedObject(json)) {
       throw new NotReplayableException(
-          "it may be a whole batch, because it has a field of 'redact' further down; drop it, and have the sender redeliver it");
+          "it may be a whole batch, because it has a field of 'redact' or 'hash' further down; drop it, and have the sender redeliver it");
     }
-    return Redaction.withBody(record, redaction.hookId(), json);
+    return Redaction.withBody(record, redaction.hookId() + suffix, json);
+  }
+
+  private HashKey hashKey() throws NotReplayableException {
+    try {
+      return hashKeys.read();
+    } catch (SettingException e) {
+      throw new NotReplayableException(e.getMessage());
+    }
   }
 
   private WebhookRecord withNewIdentity(CustomProvider provider, WebhookRecord conflict)

@@ -5,6 +5,7 @@ import dev.hookline.clients.Sleeper;
 import dev.hookline.clients.kafka.KafkaConfig;
 import dev.hookline.clients.kafka.KafkaErrors;
 import dev.hookline.clients.kafka.WebhookLog;
+import dev.hookline.config.HashKeyStore;
 import dev.hookline.contract.RecordCodec;
 import dev.hookline.contract.RejectReason;
 import dev.hookline.contract.WebhookRecord;
@@ -82,8 +83,9 @@ public final class Replay implements AutoCloseable {
       KafkaConfig kafka,
       RejectTable table,
       boolean jobRuns,
-      Function<String, OrganisationConfig> organisations) {
-    this.customEvents = new CustomEventRewriter(table, organisations);
+      Function<String, OrganisationConfig> organisations,
+      HashKeyStore hashKeys) {
+    this.customEvents = new CustomEventRewriter(table, organisations, hashKeys);
     this.table = table;
     this.jobRuns = jobRuns;
     this.topic = kafka.topic();

@@ -39,17 +39,18 @@ public final class CustomSources {
 
   /**
    * Returns the description to use for a custom source. That is {@code written}, the user's own,
-   * unless it sets only {@code redact}. In that case it is the shipped description of the same
-   * source, with the user's {@code redact} list.
+   * unless it sets only {@code redact} and {@code hash}. In that case it is the shipped description
+   * of the same source, with the user's two lists.
    *
    * @throws SettingException if the result would be incomplete or invalid
    */
   public static SourceDescription resolve(String source, SourceDescription written) {
     if (written.signature().isPresent()) {
       // A shipped source may combine the two, because its events without an id carry their time.
-      if (!written.redact().isEmpty() && written.optional().contains(SourceDescription.Label.ID)) {
+      if (!written.hiddenPaths().isEmpty()
+          && written.optional().contains(SourceDescription.Label.ID)) {
         throw new SettingException(
-            "redact",
+            written.hidingSetting(),
             "needs an id in every event, because events without one that differ only in removed"
                 + " values would count once; remove 'id' from 'optional'");
       }
@@ -57,13 +58,15 @@ public final class CustomSources {
     }
     SourceDescription shipped = Shipped.FILE.sources().get(source);
     if (shipped == null
-        || !written.withRedact(List.of()).equals(Settings.of(SourceDescription.class, Map.of()))) {
+        || !written
+            .withPaths(List.of(), List.of())
+            .equals(Settings.of(SourceDescription.class, Map.of()))) {
       throw new SettingException(
           "signature",
           "is missing; set it to 'token' or a header, such as 'header:X-Signature sha256='. Only a"
-              + " shipped source, such as custom-stripe, may have nothing but 'redact'");
+              + " shipped source, such as custom-stripe, may have nothing but 'redact' and 'hash'");
     }
-    return shipped.withRedact(written.redact());
+    return shipped.withPaths(written.redact(), written.hash());
   }
 
   /** Returns the shipped descriptions, sorted by the names of their sources. */

@@ -2,9 +2,11 @@ package dev.hookline.provider.custom;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.hookline.config.HashKey;
 import dev.hookline.contract.ContentHash;
 import dev.hookline.contract.ContentType;
 import dev.hookline.contract.WebhookRecord;
+import dev.hookline.provider.json.JsonHasher;
 import dev.hookline.provider.json.JsonRedactor;
 import dev.hookline.provider.json.PathMatcher;
 import dev.hookline.provider.json.PathPattern;
@@ -15,11 +17,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
- * Removes a source's {@code redact} paths and its {@code tokenField} from each payload. The gateway
- * does this before it computes the content hash, so a removed value cannot be guessed from the
- * hash.
+ * Removes a source's {@code redact} paths and its {@code tokenField} from each payload, and hashes
+ * the values at its {@code hash} paths. The gateway does this before it computes the content hash,
+ * so a removed value cannot be guessed from the hash.
  *
  * <p>If the paths change between a delivery and its retry, the two bodies differ, which the job
  * would reject as a conflict. Each list of paths therefore has its own {@link #hookId}, because
@@ -29,6 +33,10 @@ public final class Redaction {
 
   /** The start of each {@link #hookId}. */
   public static final String HOOK_PREFIX = "redact-";
+
+  /** Matches the hook id of an event with hashed values. Group 1 is its {@link #hashSuffix}. */
+  public static final Pattern HASHED_HOOK_ID =
+      Pattern.compile("^" + HOOK_PREFIX + "[0-9a-f]{8}(-hash-[0-9a-f]{8}-[0-9a-f]{8})$");
 
   /**
    * Part of each {@link #hookId}. Raise it whenever the same paths come to remove other values, so
@@ -42,34 +50,50 @@ public final class Redaction {
   private static final String ENCODED_DATA = "data_base64";
 
   private final PathMatcher removed;
-  private final PathMatcher removedAtAnyDepth;
+  private final PathMatcher replaced;
+  private final PathMatcher replacedAtAnyDepth;
   private final boolean removesEncodedData;
   private final String hookId;
+  private final Optional<String> hashListId;
 
   private Redaction(SourceDescription description, List<Selector> stored) {
     Set<String> paths = new TreeSet<>(description.redact());
     description.tokenField().ifPresent(paths::add);
-    if (description.cloudEvents() && paths.stream().anyMatch(Redaction::startsAtData)) {
+    if (description.cloudEvents()
+        && Stream.concat(paths.stream(), description.hash().stream())
+            .anyMatch(Redaction::startsAtData)) {
       paths.add(ENCODED_DATA);
     }
-    removesEncodedData = paths.contains(ENCODED_DATA);
-    List<PathPattern> patterns = FieldPaths.patterns(paths, description.batchKeys(), stored);
-    removed =
+    Set<String> all = new TreeSet<>(paths);
+    all.addAll(description.hash());
+    removesEncodedData = all.contains(ENCODED_DATA);
+    boolean hasList = !description.hiddenPaths().isEmpty();
+    List<String> batch = description.batchKeys();
+    List<Set<String>> eventFields = hasList ? FieldPaths.eventFields(description) : List.of();
+    removed = new PathMatcher(FieldPaths.patterns(paths, batch, stored), eventFields);
+    replaced =
+        description.hash().isEmpty()
+            ? removed
+            : new PathMatcher(FieldPaths.patterns(all, batch, stored), eventFields);
+    replacedAtAnyDepth =
         new PathMatcher(
-            patterns,
-            description.redact().isEmpty() ? List.of() : FieldPaths.eventFields(description));
-    removedAtAnyDepth =
-        new PathMatcher(
-            paths.stream()
-                .flatMap(path -> FieldPaths.readings(path, description.batchKeys()))
+            all.stream()
+                .flatMap(path -> FieldPaths.readings(path, batch))
                 .map(PathPattern::atAnyDepth)
                 .toList(),
             List.of());
-    String hash = ContentHash.of((MATCHING_VERSION + String.join("\n", paths)).getBytes(UTF_8));
     // If retries may differ, as with the analytics SDKs, the job never compares hashes. Without a
-    // redact list, the hook id is then left empty to keep it out of the job's state.
-    boolean needsHookId = !description.redact().isEmpty() || !description.retriesDiffer();
-    hookId = needsHookId ? HOOK_PREFIX + hash.substring(0, 8) : "";
+    // list, the hook id is then left empty to keep it out of the job's state.
+    hookId = hasList || !description.retriesDiffer() ? HOOK_PREFIX + idOf(paths) : "";
+    hashListId =
+        Optional.of(new TreeSet<>(description.hash()))
+            .filter(hashed -> !hashed.isEmpty())
+            .map(Redaction::idOf);
+  }
+
+  private static String idOf(Set<String> paths) {
+    String list = MATCHING_VERSION + String.join("\n", paths);
+    return ContentHash.of(list.getBytes(UTF_8)).substring(0, 8);
   }
 
   /**
@@ -78,7 +102,7 @@ public final class Redaction {
    * @param stored the selectors of the event's id, type and time, which must not be redacted
    */
   static Optional<Redaction> of(SourceDescription description, List<Selector> stored) {
-    return description.redact().isEmpty() && description.tokenField().isEmpty()
+    return description.hiddenPaths().isEmpty() && description.tokenField().isEmpty()
         ? Optional.empty()
         : Optional.of(new Redaction(description, stored));
   }
@@ -117,7 +141,7 @@ public final class Redaction {
 
   /** Returns whether redacted JSON would lose more if the paths started at a nested object. */
   public boolean matchesNestedObject(byte[] redacted) {
-    return removedAtAnyDepth.matches(redacted);
+    return replacedAtAnyDepth.matches(JsonRedactor.redact(redacted, replaced));
   }
 
   /**
@@ -139,7 +163,25 @@ public final class Redaction {
   /**
    * Returns the JSON with the redacted values replaced by null; see {@link JsonRedactor#redact}.
    */
-  public byte[] apply(byte[] json) {
+  public byte[] remove(byte[] json) {
     return JsonRedactor.redact(json, removed);
+  }
+
+  /** Returns whether the source has {@code hash} paths, so that {@link #remove} is not enough. */
+  public boolean hashes() {
+    return hashListId.isPresent();
+  }
+
+  /** Finds the values of a payload that are hashed or removed. */
+  public JsonHasher hasher(byte[] json) {
+    return new JsonHasher(json, replaced, removed);
+  }
+
+  /**
+   * Returns what follows the {@link #hookId} if values are hashed. It identifies the paths, and
+   * ends with the key's id.
+   */
+  public String hashSuffix(HashKey key) {
+    return "-hash-" + hashListId.orElseThrow() + "-" + key.id();
   }
 }

@@ -51,7 +51,7 @@ final class SignatureScheme {
             "%s must hold %d bytes in hex or base64%s"
                 .formatted(
                     signature,
-                    description.hash().bytes,
+                    description.algorithm().bytes,
                     signature.entries(headers).isEmpty() ? ", but is missing" : ""))
         : Optional.empty();
   }
@@ -96,7 +96,7 @@ final class SignatureScheme {
 
   private byte[] hmac(Message message, Secret secret) {
     return Hmac.sign(
-        description.hash().algorithm,
+        description.algorithm().algorithm,
         key(secret),
         fill(beforeBody, message),
         message.body(),
@@ -119,7 +119,7 @@ final class SignatureScheme {
    * any other length are ignored, because they may belong to other signature schemes.
    */
   private List<byte[]> signatures(RequestHeaders headers) {
-    int size = description.hash().bytes;
+    int size = description.algorithm().bytes;
     List<byte[]> signatures = new ArrayList<>();
     for (String entry : signature.entries(headers)) {
       boolean isHex = entry.length() == 2 * size && entry.chars().allMatch(HexFormat::isHexDigit);

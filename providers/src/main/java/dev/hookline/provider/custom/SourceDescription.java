@@ -18,8 +18,8 @@ import java.util.stream.Stream;
  * Selector selectors}.
  *
  * @param signature where the request carries the HMAC, or {@code token} if the sender sends the
- *     secret itself. Empty if this description only adds {@code redact} to a shipped one; see
- *     {@link CustomSources#resolve}.
+ *     secret itself. Empty if this description only adds {@code redact} or {@code hash} to a
+ *     shipped one; see {@link CustomSources#resolve}.
  * @param signed the signed text, with the placeholders {@code {body}}, {@code {timestamp}} and
  *     {@code {id}}
  * @param timestamp where the request carries the time of signing; if it is empty, the request's age
@@ -42,13 +42,14 @@ import java.util.stream.Stream;
  * @param pathSuffix the paths that the sender may append to the URL, such as {@code /v1/batch}
  * @param cloudEvents whether a CloudEvent in binary mode is converted to the structured format
  * @param redact the paths whose values are removed from each payload; see {@link Redaction}
+ * @param hash the paths whose values are replaced with keyed hashes
  */
 public record SourceDescription(
     Optional<String> signature,
     @Setting("{body}") String signed,
     Optional<String> timestamp,
     @Setting("false") boolean milliseconds,
-    @Setting("sha256") Hash hash,
+    @Setting(value = "sha256", singleValueOf = "hash") Hash algorithm,
     @Setting("text") KeyFormat key,
     Optional<String> each,
     @Setting(bracketsOptional = true) List<String> id,
@@ -63,7 +64,8 @@ public record SourceDescription(
     Optional<String> tokenField,
     @Setting(bracketsOptional = true) List<String> pathSuffix,
     @Setting("false") boolean cloudEvents,
-    @Setting(bracketsOptional = true, max = "200") List<String> redact) {
+    @Setting(bracketsOptional = true, max = "200") List<String> redact,
+    @Setting(max = "200") List<String> hash) {
 
   static final String BODY = "{body}";
   static final String TIMESTAMP = "{timestamp}";
@@ -180,6 +182,11 @@ public record SourceDescription(
         "redact",
         "needs 'id'. Without one, an event is identified by its hash, so events that differ only in"
             + " removed values would count once, and a retry twice if the list changes");
+    require(
+        hash.isEmpty() || signature.isEmpty() || !id.isEmpty(),
+        "hash",
+        "needs 'id', without which a retry would count twice if the list or the key changes");
+    hash.forEach(path -> FieldPaths.validate("hash", path, batchKeys(each), stored));
     redact.forEach(path -> FieldPaths.validate("redact", path, batchKeys(each), stored));
   }
 
@@ -270,18 +277,32 @@ public record SourceDescription(
     return tokenField.map(path -> PayloadPath.parse("tokenField", path).keys().get(0));
   }
 
-  /** Returns this description, with the {@code redact} paths of another one added to its own. */
-  public SourceDescription alsoRedacting(SourceDescription other) {
-    return withRedact(Stream.concat(redact.stream(), other.redact.stream()).distinct().toList());
+  /** Returns the paths whose values are never stored: those of {@code redact} and {@code hash}. */
+  public List<String> hiddenPaths() {
+    return union(redact, hash);
   }
 
-  SourceDescription withRedact(List<String> paths) {
+  /** Returns the name of the setting that has {@link #hiddenPaths}, for a message. */
+  public String hidingSetting() {
+    return redact.isEmpty() ? "hash" : "redact";
+  }
+
+  /** Returns this description, with the {@code redact} and {@code hash} paths of another added. */
+  public SourceDescription alsoRedacting(SourceDescription other) {
+    return withPaths(union(redact, other.redact), union(hash, other.hash));
+  }
+
+  private static List<String> union(List<String> first, List<String> second) {
+    return Stream.concat(first.stream(), second.stream()).distinct().toList();
+  }
+
+  SourceDescription withPaths(List<String> redacted, List<String> hashed) {
     return new SourceDescription(
         signature,
         signed,
         timestamp,
         milliseconds,
-        hash,
+        algorithm,
         key,
         each,
         id,
@@ -296,7 +317,8 @@ public record SourceDescription(
         tokenField,
         pathSuffix,
         cloudEvents,
-        paths);
+        redacted,
+        hashed);
   }
 
   /**

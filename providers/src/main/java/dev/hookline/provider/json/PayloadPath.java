@@ -53,7 +53,8 @@ public record PayloadPath(List<Step> steps) {
     if (path.steps.stream().anyMatch(step -> step.kind() == Kind.ANY_DEPTH)) {
       throw new SettingException(
           setting,
-          "has **, which only 'redact' allows; write out the keys of '%s'".formatted(text));
+          "has **, which only 'redact' and 'hash' allow; write out the keys of '%s'"
+              .formatted(text));
     }
     return path;
   }

@@ -60,7 +60,7 @@ sources:
     type: event_type
   custom-vercel:
     signature: header:X-Vercel-Signature
-    hash: sha1
+    algorithm: sha1
     id: id
     type: type
     time: createdAt

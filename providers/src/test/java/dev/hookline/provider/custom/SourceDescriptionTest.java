@@ -70,6 +70,12 @@ class SourceDescriptionTest {
           signature: 'header:S', each: ., id: i, timestamp: t        | timestamp     | must be a header
           signature: header:S, each: ., id: i, signed: '{id}{body}'  | signed        | needs one id
           signature: 'header:S', id: [a, b], signed: '{id}{body}'    | signed        | needs one id
+          signature: token, id: i, hash: email                       | hash          | needs brackets
+          signature: token, hash: [a]                                | hash          | needs 'id'
+          signature: token, id: i, optional: id, hash: [a]           | hash          | would count once
+          signature: token, id: a.b, hash: [a]                       | hash          | covers the body's field a.b
+          signature: token, id: i, hash: ['user/email']              | hash          | really named so
+          signature: 'header:S', algorithm: sha1, hash: sha1         | hash          | must be a list
           redact: a                                                  | signature     | Only a shipped source
           signature: token, redact: a                                | redact        | needs 'id'
           signature: token, id: i, optional: id, redact: a           | redact        | would count once
@@ -124,6 +130,17 @@ class SourceDescriptionTest {
         .hasMessageContainingAll("sources.custom-sentry.redact", "needs 'id'");
     assertThatThrownBy(() -> load("custom-stripe: [s]", "custom-stripe: {redact: a, id: b}"))
         .hasMessageContainingAll("sources.custom-stripe.signature", "is missing");
+  }
+
+  @Test
+  void hashNamesTheAlgorithmWithoutBracketsAndPathsWithThem() {
+    SourceDescription single = Settings.of(SourceDescription.class, Map.of("hash", "sha1"));
+    SourceDescription list = Settings.of(SourceDescription.class, Map.of("hash", List.of("sha1")));
+
+    assertThat(single).isEqualTo(Settings.of(SourceDescription.class, Map.of("algorithm", "sha1")));
+    assertThat(CustomSources.resolve("custom-stripe", list).hash()).containsExactly("sha1");
+    assertThat(list.algorithm()).isEqualTo(SourceDescription.Hash.SHA256);
+    assertThat(single.alsoRedacting(list).hash()).containsExactly("sha1");
   }
 
   private void load(String secrets, String sources) throws IOException {

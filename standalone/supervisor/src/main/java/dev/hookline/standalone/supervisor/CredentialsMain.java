@@ -1,11 +1,14 @@
 package dev.hookline.standalone.supervisor;
 
 import dev.hookline.config.ConnectionStore;
+import dev.hookline.config.HashKeyStore;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /**
  * Generates for Docker Compose what {@code hookline up} generates for itself: the missing
- * credentials, and the secret that replaces the demo's public ones.
+ * credentials, and the secret that replaces the demo's public ones. It also records the id of the
+ * hash key.
  */
 public final class CredentialsMain {
   private CredentialsMain() {}
@@ -15,5 +18,7 @@ public final class CredentialsMain {
     Path home = Path.of(args[0]);
     new CredentialFiles(home.resolve("credentials")).prepare();
     ConnectionStore.in(home).replaceDemoSecrets();
+    new HashKeyStore(Optional.of(ConnectionStore.in(home).directory()), System.getenv())
+        .recordFirstKey();
   }
 }

@@ -8,6 +8,7 @@ import dev.hookline.cli.installation.MigrationCheck;
 import dev.hookline.cli.installation.ServerFiles;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.config.ConnectionStore;
+import dev.hookline.config.HashKeyStore;
 import dev.hookline.config.KafkaAccess;
 import dev.hookline.config.SettingException;
 import dev.hookline.config.Settings;
@@ -209,6 +210,7 @@ public final class StackSettings {
     redisUnavailableReason = RedisServer.unavailableReason(progress);
     Map<String, String> environment = new HashMap<>(context.environment());
     environment.putAll(environment());
+    prepareHashKey(HashKeyStore.of(environment), progress);
     try {
       GatewayConfig config = GatewayMain.load(gatewayConfig, environment);
       if (!config.kafka().bootstrapServers().equals(address("kafka"))) {
@@ -227,6 +229,16 @@ public final class StackSettings {
       requireKafkaLogin(worker.kafka().clientProperties(), workerConfig());
     } catch (SettingException e) {
       throw HooklineException.error(e.getMessage(), e);
+    }
+  }
+
+  /** Only warns, because the sources that hash nothing work without the key. */
+  private static void prepareHashKey(HashKeyStore keys, Consumer<String> progress) {
+    try {
+      keys.generateOnce();
+      var unused = keys.read();
+    } catch (SettingException e) {
+      progress.accept("warning: sources with 'hash' get 503, because " + e.getMessage());
     }
   }
 
