@@ -173,6 +173,13 @@ final class GatewayProbe {
               "The gateway at %s writes to the topic %s instead of %s, so its events may not be counted. Set the same kafka.prefix for gateway, job, worker and commands."
                   .formatted(gateway.address(), topic, expectedTopic.get())));
     }
+    if (settings.hasNonNull("hash_key_error")) {
+      status.concerns.add(
+          Completeness.bad(
+              "Deliveries are refused",
+              "For the sources with 'hash', %s answers 503, because %s"
+                  .formatted(name, settings.get("hash_key_error").asText())));
+    }
     if (settings.hasNonNull("rejected")) {
       status.warn(
           "%s rejects its new settings and keeps those of %s: %s"

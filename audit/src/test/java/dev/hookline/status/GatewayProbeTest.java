@@ -189,6 +189,16 @@ class GatewayProbeTest {
   }
 
   @Test
+  void aHashKeyThatCannotBeUsedIsRedBeforeAnyDeliveryIsRefused() {
+    second.stub("/settings", "{\"hash_key_error\": \"the hash key is missing\"}");
+
+    Status status = read(first.base(), second.base());
+
+    assertThat(status.isHealthy()).isFalse();
+    assertThat(Completeness.of(status).reason()).contains("503", "the hash key is missing");
+  }
+
+  @Test
   void aTimestampThatABrokerRefusesIsRed() {
     second.stub("/settings", "{\"clock_error\": \"broker 2\"}");
 

@@ -1,5 +1,6 @@
 package dev.hookline.gateway;
 
+import dev.hookline.config.HashKeyStore;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.config.Periodic;
@@ -140,6 +141,13 @@ final class SettingsReloader implements AutoCloseable {
             .put("loaded_at", current.loadedAt().toString())
             .put("rejected", current.error().orElse(null));
     current.needsRestart().forEach(json.putArray("needs_restart")::add);
+    if (organisations.needsHashKey()) {
+      try {
+        var unused = HashKeyStore.of(System.getenv()).read();
+      } catch (SettingException e) {
+        json.put("hash_key_error", e.getMessage());
+      }
+    }
     json.set("refusals", organisations.describeRefusals());
     json.set("offered_secrets", organisations.describeOfferedSecrets(clock.instant()));
     return json.set("secrets", organisations.describeSecrets(clock.instant()));

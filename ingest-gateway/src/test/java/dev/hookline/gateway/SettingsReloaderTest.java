@@ -129,6 +129,15 @@ class SettingsReloaderTest {
   }
 
   @Test
+  void aMissingHashKeyIsReportedOnlyIfASourceNeedsIt() throws IOException {
+    assertThat(admin.get("/settings").body()).doesNotContain("hash_key_error");
+
+    reload("{acme: {secrets: {custom-stripe: [s]}, sources: {custom-stripe: {hash: [a]}}}}");
+
+    assertThat(admin.get("/settings").body()).contains("hash_key_error", "hash key is missing");
+  }
+
+  @Test
   void aReloadAcceptsAPublicSecretOnlyInADemo() throws IOException {
     String organisations = "{acme: {secrets: {github: [demo-github-secret]}}}";
     reload(organisations);

@@ -292,7 +292,7 @@ class RejectsCommandIT extends AuditedLog {
             new WebhookRecord(
                 event,
                 hookId,
-                event.eventId(),
+                "delivery-" + event.eventId(),
                 "event",
                 ContentType.JSON,
                 Instant.now().truncatedTo(ChronoUnit.MILLIS),

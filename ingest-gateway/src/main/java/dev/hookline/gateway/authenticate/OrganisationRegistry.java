@@ -144,6 +144,13 @@ public final class OrganisationRegistry {
         : Optional.empty();
   }
 
+  /** Returns whether any source has {@code hash} paths. */
+  public boolean needsHashKey() {
+    return entries.values().stream()
+        .flatMap(entry -> entry.settings().sources().values().stream())
+        .anyMatch(description -> !description.hash().isEmpty());
+  }
+
   /** Returns the maximum size of a body: 25 MiB for up to 10 secrets, down to 1 MiB for 250. */
   public int maxBodyBytes(String org, String source) {
     int secrets = Math.max(1, secrets(org, source).size());
