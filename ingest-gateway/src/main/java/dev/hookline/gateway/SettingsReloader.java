@@ -1,8 +1,8 @@
 package dev.hookline.gateway;
 
-import dev.hookline.config.HashKeyStore;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.hookline.config.HashKeyStore;
 import dev.hookline.config.Periodic;
 import dev.hookline.config.SettingException;
 import dev.hookline.gateway.authenticate.OrganisationRegistry;
