@@ -67,7 +67,10 @@ class ComposeFileTest {
     Map<String, String> first = DockerCompose.makePasswords(file);
     assertThat(first).containsEntry("HOOKLINE_ANALYST_PASSWORD", "mine");
     assertThat(first.values()).doesNotHaveDuplicates();
-    assertThat(first.keySet()).isEqualTo(names("\\$\\{(HOOKLINE_\\w+):\\?", COMPOSE));
+    // The hash key is not required, because the sources that hash nothing work without it.
+    assertThat(first).containsKey("HOOKLINE_HASH_KEY");
+    assertThat(first.keySet().stream().filter(name -> !name.equals("HOOKLINE_HASH_KEY")))
+        .containsExactlyInAnyOrderElementsOf(names("\\$\\{(HOOKLINE_\\w+):\\?", COMPOSE));
     assertThat(DockerCompose.makePasswords(file)).isEqualTo(first);
     assertThat(Files.getPosixFilePermissions(file))
         .isEqualTo(PosixFilePermissions.fromString("rw-------"));
