@@ -93,6 +93,8 @@ abstract class DeliveryRuleFixture extends RuleFixture {
         base.applicationRules(),
         base.rulesInterval(),
         base.payloadRetention(),
+        base.eventRetention(),
+        base.eventRetentionBySource(),
         AlertConfig.load(ROOT.resolve("conf/worker.yaml"), variables).destinations(),
         base.audit(),
         base.reconcile(),
