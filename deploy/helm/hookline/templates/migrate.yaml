@@ -64,7 +64,7 @@ spec:
                   "HOOKLINE_MIGRATION_PASSWORD" "HOOKLINE_JOB_PASSWORD"
                   "HOOKLINE_ANALYST_PASSWORD" "HOOKLINE_AUDITOR_PASSWORD" "HOOKLINE_WRITER_PASSWORD" "HOOKLINE_OUTBOX_PASSWORD?"
                   "HOOKLINE_ERASURE_KEY?" "HOOKLINE_BACKUP_ACCESS_KEY_ID?" "HOOKLINE_BACKUP_SECRET_ACCESS_KEY?" "HOOKLINE_REDIS_PASSWORD?"
-                  "HOOKLINE_CONSOLE_PASSWORD?" "HOOKLINE_READ_TOKEN?" "HOOKLINE_METRICS_TOKEN?") | indent 12 }}
+                  "HOOKLINE_HASH_KEY?" "HOOKLINE_CONSOLE_PASSWORD?" "HOOKLINE_READ_TOKEN?" "HOOKLINE_METRICS_TOKEN?") | indent 12 }}
           volumeMounts:
             {{- include "hookline.volumeMounts" $ | nindent 12 }}
             - {name: admin-token, mountPath: /etc/hookline-credentials, readOnly: true}
