@@ -1,13 +1,18 @@
 package dev.hookline.schema;
 
 import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.toMap;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Literals;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.schema.Deletion.Kind;
 import java.time.Instant;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -16,6 +21,8 @@ import java.util.function.Supplier;
  * recorded before its rows go, so read the rows first and the deletions afterwards.
  */
 public record DeletedRows(String database, List<Deletion> deletions) {
+  /** The most ids in a condition, which must not outgrow ClickHouse's limit for a statement. */
+  private static final int MAX_NAMED_RECORDS = 100;
 
   /**
    * SQL for the values by which a table's rows are deleted. The table also has {@code org}.
@@ -25,9 +32,13 @@ public record DeletedRows(String database, List<Deletion> deletions) {
   public record Columns(String source, String time, String receivedAt) {
     public static final Columns EVENTS = new Columns("source", "event_time", "received_at");
 
-    /** A damaged record has no time of receipt, so no rule covers it. */
+    /**
+     * A damaged record has no time of receipt, so no rule covers it. A replicated table would
+     * refuse a mutation with {@code now()}.
+     */
     public static final Columns REJECTS =
-        at("if(toUnixTimestamp64Milli(received_at) = 0, now64(3) + 86400, received_at)");
+        at(
+            "if(toUnixTimestamp64Milli(received_at) = 0, toDateTime64('2200-01-01', 3, 'UTC'), received_at)");
 
     /** Returns the columns of a table with {@code source} and a single time. */
     public static Columns at(String time) {
@@ -65,6 +76,19 @@ public record DeletedRows(String database, List<Deletion> deletions) {
     return deletions.stream().anyMatch(deletion -> deletion.concerns(org, source));
   }
 
+  /** Returns the latest rule of each kind for each source, which covers the earlier ones. */
+  public Collection<Deletion> rules() {
+    return deletions.stream()
+        .filter(deletion -> deletion.kind() != Kind.CHOSEN)
+        .collect(
+            toMap(
+                rule -> List.of(rule.kind().name(), rule.org(), rule.source()),
+                rule -> rule,
+                BinaryOperator.maxBy(Comparator.comparing(Deletion::until)),
+                LinkedHashMap::new))
+        .values();
+  }
+
   /** Selects the rows that a rule or a listed event covers. */
   public String condition(Columns columns) {
     return "(" + byRule(columns) + " OR " + byId(columns) + ")";
@@ -73,8 +97,7 @@ public record DeletedRows(String database, List<Deletion> deletions) {
   /** Selects the rows that a rule covers. It reads no other table. */
   public String byRule(Columns columns) {
     return anyOf(
-        deletions.stream()
-            .filter(deletion -> deletion.kind() != Kind.CHOSEN)
+        rules().stream()
             .map(
                 deletion ->
                     "%s AND toUnixTimestamp64Milli(%s) < %d"
@@ -109,15 +132,26 @@ public record DeletedRows(String database, List<Deletion> deletions) {
     return anyOf(deletions.stream().map(deletion -> scope(deletion, columns)).toList());
   }
 
-  /** Returns a query for some columns of the listed events. It ends with a condition. */
+  /**
+   * Returns a query for some columns of the listed events. It ends with a condition. Of many
+   * records it names only the newest, and takes all older ones of the same kinds.
+   */
   public String listed(String columns) {
     List<String> ids =
         deletions.stream()
             .filter(deletion -> deletion.events() > 0)
             .map(deletion -> deletion.id().toString())
+            .sorted(Comparator.reverseOrder())
+            .limit(MAX_NAMED_RECORDS)
             .toList();
-    return "SELECT %s FROM %s.deleted_events WHERE deletion IN CAST(%s, 'Array(UUID)')"
-        .formatted(columns, database, Literals.of(ids));
+    String records = "deletion IN CAST(%s, 'Array(UUID)')".formatted(Literals.of(ids));
+    if (ids.size() == MAX_NAMED_RECORDS) {
+      List<String> kinds = deletions.stream().map(one -> one.kind().name()).distinct().toList();
+      records +=
+          " OR deletion IN (SELECT id FROM %s.deletions WHERE kind IN %s AND toString(id) < %s)"
+              .formatted(database, Literals.of(kinds), Literals.of(ids.get(ids.size() - 1)));
+    }
+    return "SELECT %s FROM %s.deleted_events WHERE (%s)".formatted(columns, database, records);
   }
 
   private static String scope(Deletion deletion, Columns columns) {

@@ -17,6 +17,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -136,6 +137,17 @@ class ReplicatedIT {
     assertThatThrownBy(() -> run(alter)).hasMessageContaining("TABLE_IS_READ_ONLY");
     assertThatThrownBy(() -> run(alter.replace("account_id, key_login)", "account_id, login)")))
         .hasMessageContaining("BAD_ARGUMENTS");
+  }
+
+  @Test
+  void theRuleOfADeletionIsValidForAReplicatedTable() {
+    Instant day = Instant.parse("2024-01-01T00:00:00Z");
+    Deletion cutOff = new Deletion(UUID.randomUUID(), Deletion.Kind.BEFORE, "a", "", day, 0, day);
+    String rule =
+        new DeletedRows("replicated", List.of(cutOff)).byRule(DeletedRows.Columns.REJECTS);
+
+    assertThatThrownBy(() -> run("ALTER TABLE replicated.rejected_events DELETE WHERE " + rule))
+        .hasMessageContaining("Cannot assign mutation");
   }
 
   @Test

@@ -51,7 +51,7 @@ final class DeletionLister {
   /** Records the stored events that only a rule covers, and returns all deletions. */
   DeletedRows listCovered(DeletedRows deleted) {
     List<Deletion> all = new ArrayList<>(deleted.deletions());
-    for (Deletion rule : deleted.where(deletion -> deletion.kind() != Kind.CHOSEN).deletions()) {
+    for (Deletion rule : deleted.rules()) {
       DeletedRows known = new DeletedRows(writer.database(), List.copyOf(all));
       // Objects are deleted by the lists of their own kind of deletion.
       String needsListing =

@@ -98,6 +98,8 @@ final class DeletionSweep {
       swept = FeedPosition.START; // their objects may have been written before the last pass
     }
     deleteCountsAndKeys(!months.isEmpty());
+    // The count of a lost event, or of a merged duplicate, has no event that leads to its block.
+    deleteFound("events_by_hour", deleted.of(Kind.BEFORE).byRule(Columns.at("hour")));
     deleteObjects(!months.isEmpty());
     deleteEvents(months);
     deleteRejects();

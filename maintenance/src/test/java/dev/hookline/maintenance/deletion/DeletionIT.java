@@ -142,6 +142,33 @@ class DeletionIT {
   }
 
   @Test
+  void aCutOffAlsoRemovesTheCountOfAMergedDuplicate() {
+    store("id = 'old'");
+    shop.run("OPTIMIZE TABLE normalized_events FINAL");
+
+    delete(before("2024-01-01"));
+
+    assertThat(totals()).isEqualTo("3 3 3 20501 20500");
+  }
+
+  /** A source without times gets a lasting record from each day's retention. */
+  @Test
+  void theOldestOfThousandsOfRecordsStillApplies() {
+    delete(where("event_id = 'test'"));
+    shop.run(
+        """
+        INSERT INTO deletions SELECT generateUUIDv7(number), if(number % 2, 'CHOSEN', 'BEFORE'), 'acme', 'custom-shop',
+            toDate('2000-01-01') + number, 1, toDateTime64('2200-01-01', 3) FROM numbers(8000)""");
+    store("org = 'acme' AND id = 'test'");
+
+    new DeletionService(
+            database.writer(), Optional.empty(), new TableErasure(database.writer(), line -> {}))
+        .sweep(step -> {});
+
+    assertThat(totals()).isEqualTo("3 3 3 21001 21001");
+  }
+
+  @Test
   void aMistakeChangesNothing() throws IOException {
     DeletionService deletions = service();
     assertThatThrownBy(() -> deletions.preview(Selection.of("acm")))
