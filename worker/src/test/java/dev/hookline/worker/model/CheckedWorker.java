@@ -120,7 +120,7 @@ final class CheckedWorker {
       } else if (states.stream()
           .allMatch(table -> isComplete(table) || !table.failure().isEmpty())) {
         model.fill();
-        if (model.lostEvents() == 0) {
+        if (model.lostEvents() == 0 && model.beingDeleted().isEmpty()) {
           checker.checkAudit();
         }
         return;
@@ -147,6 +147,9 @@ final class CheckedWorker {
       List<Map<String, String>> orders = checker.checkOrders(files);
       TableState current = named(states, "orders_current");
       assertThat(current.failure()).as("the failure of orders_current").isEmpty();
+      if (!model.beingDeleted().isEmpty()) {
+        return; // a deletion changes the computed tables in its last step
+      }
       if (isComplete(current)) {
         checker.checkCurrent(orders);
       }

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hookline.model.Placeholders;
 import dev.hookline.worker.model.Order.Field;
 import dev.hookline.worker.model.Order.Person;
+import dev.hookline.worker.model.Step.Delete.Scope;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
@@ -32,6 +34,15 @@ final class Model {
     boolean mayLackRow;
     boolean isAcceptedAsLost;
 
+    /** Whether a deletion names this event, and so covers each of its deliveries. */
+    boolean isNamed;
+
+    /** Whether a deletion has removed it, which is no loss. */
+    boolean isRemoved;
+
+    /** Whether a deletion covers it, and no sweep has finished since it or a copy of it came. */
+    boolean mayRemain;
+
     Entry(Order order) {
       this.order = order;
     }
@@ -41,6 +52,11 @@ final class Model {
       hasPayload = withPayload;
       isStored = true;
       isAcceptedAsLost = false;
+      isRemoved = false;
+    }
+
+    boolean isLost() {
+      return !isStored && !isAcceptedAsLost && !isRemoved;
     }
   }
 
@@ -49,6 +65,7 @@ final class Model {
       Order order,
       int receivedOn,
       boolean isStored,
+      boolean isLost,
       boolean hasPayload,
       Set<Field> kept,
       boolean hasRow) {}
@@ -62,12 +79,75 @@ final class Model {
 
   private TableFiles files = TableFiles.FIRST;
 
+  /** The rules of the deletions, which also cover events that are stored later. */
+  private final List<Predicate<Entry>> rules = new ArrayList<>();
+
+  /** Those of the rules that also name each event that they find. */
+  private final List<Predicate<Entry>> wholeDeletions = new ArrayList<>();
+
   void send(Order order, int day) {
     Entry entry = entries.computeIfAbsent(order.id(), id -> new Entry(order));
     if (!entry.isStored) {
       entry.store(day, true);
     }
+    entry.mayRemain = isDeleted(entry);
     finishedErasures.removeIf(order.payload()::contains);
+  }
+
+  /** Returns whether a deletion must find an event. */
+  boolean hasEventFor(Step.Delete delete) {
+    return !where(entry -> selects(delete, entry) && !isDeleted(entry)).isEmpty();
+  }
+
+  private static boolean selects(Step.Delete delete, Entry entry) {
+    return entry.isStored
+        && delete.hits(entry.order)
+        && (entry.hasPayload || delete.scope() != Scope.PERSON);
+  }
+
+  /** Records a deletion before the deliveries of a day. */
+  void delete(Step.Delete delete, int day) {
+    if (delete.scope() == Scope.CUT_OFF || delete.scope() == Scope.RETENTION) {
+      rules.add(entry -> delete.hits(entry.order));
+    } else {
+      where(entry -> selects(delete, entry)).forEach(entry -> entry.isNamed = true);
+    }
+    if (delete.scope() == Scope.SOURCE || delete.scope() == Scope.ORGANISATION) {
+      rules.add(entry -> delete.hits(entry.order) && entry.receivedOn < day);
+      wholeDeletions.add(rules.get(rules.size() - 1));
+    }
+    where(entry -> delete.hits(entry.order) && isDeleted(entry) && !entry.isRemoved)
+        .forEach(entry -> entry.mayRemain = true);
+  }
+
+  void finishDeletions() {
+    for (Entry entry : where(this::isDeleted)) {
+      entry.isNamed |= entry.isStored && wholeDeletions.stream().anyMatch(rule -> rule.test(entry));
+      entry.isRemoved |= entry.isStored;
+      entry.isStored = false;
+      entry.hasPayload = false;
+      entry.kept.clear();
+      entry.mayLackRow = true;
+    }
+    entries.values().forEach(entry -> entry.mayRemain = false);
+  }
+
+  private boolean isDeleted(Entry entry) {
+    return entry.isNamed || rules.stream().anyMatch(rule -> rule.test(entry));
+  }
+
+  boolean isDeleted(Order order) {
+    return entries.containsKey(order.id()) && isDeleted(entries.get(order.id()));
+  }
+
+  /** Returns the deleted events that a table may still have, because their sweep is unfinished. */
+  List<Order> beingDeleted() {
+    return where(entry -> entry.mayRemain).stream().map(entry -> entry.order).toList();
+  }
+
+  /** Returns the ids of the events that certainly have their payload. */
+  List<String> idsWithPayload() {
+    return where(entry -> entry.hasPayload).stream().map(entry -> entry.order.id()).toList();
   }
 
   void change(TableFiles changed) {
@@ -99,6 +179,7 @@ final class Model {
     removePayloads(entry -> isErased(entry.order));
     if (hasFinished) {
       finishedErasures.addAll(erasures);
+      finishDeletions();
     }
   }
 
@@ -136,10 +217,16 @@ final class Model {
                     entry.order,
                     entry.receivedOn,
                     entry.isStored,
+                    entry.isLost(),
                     entry.hasPayload,
                     Set.copyOf(entry.kept),
                     !entry.mayLackRow && !entry.kept.isEmpty()))
         .toList();
+  }
+
+  /** A killed recovery may have brought back any deleted event. */
+  void restoreDeleted() {
+    where(this::isDeleted).forEach(entry -> entry.mayRemain = true);
   }
 
   void recover(List<Saved> backup, boolean acceptsLoss) {
@@ -161,6 +248,8 @@ final class Model {
     if (saved.isStored() && (!entry.isStored || saved.receivedOn() < entry.receivedOn)) {
       entry.store(saved.receivedOn(), saved.hasPayload());
     }
+    // The key of a lost event comes back too, and has no time or source that a rule could match.
+    entry.isRemoved &= !saved.isLost() || entry.isNamed;
     if (entry.mayLackRow) {
       entry.kept.retainAll(saved.kept());
     }
@@ -179,13 +268,15 @@ final class Model {
     return entries.get(id).order;
   }
 
-  /** Returns the acknowledged events, except those whose loss was accepted. */
+  /** Returns the acknowledged events, except deleted ones and those whose loss was accepted. */
   List<Order> orders() {
-    return where(entry -> !entry.isAcceptedAsLost).stream().map(entry -> entry.order).toList();
+    return where(entry -> !entry.isAcceptedAsLost && !isDeleted(entry)).stream()
+        .map(entry -> entry.order)
+        .toList();
   }
 
   int lostEvents() {
-    return where(entry -> !entry.isStored && !entry.isAcceptedAsLost).size();
+    return where(Entry::isLost).size();
   }
 
   boolean mayHaveLostRows() {

@@ -1,5 +1,6 @@
 package dev.hookline.worker.model;
 
+import java.time.LocalDate;
 import java.util.List;
 
 /**
@@ -21,7 +22,39 @@ record Step(Action action, int killAfter, boolean workerLags) {
   /** The command records the value, and then either it or the worker sweeps. */
   record Erase(String value, boolean byWorker) implements Action {}
 
-  /** The worker applies the recorded erasures to new rows. */
+  /** Deletes an order, and those that are like it in the way that the scope names. */
+  record Delete(Scope scope, Order order) implements Action {
+    enum Scope {
+      ID,
+      /** A condition on the email address in the payload. */
+      PERSON,
+      /** Everything up to the end of the order's month. */
+      CUT_OFF,
+      /** The same, by the worker's retention. */
+      RETENTION,
+      SOURCE,
+      ORGANISATION
+    }
+
+    boolean hits(Order other) {
+      return other.org().equals(order.org())
+          && switch (scope) {
+            case ID -> other.equals(order);
+            case PERSON -> other.person() == order.person();
+            case CUT_OFF, RETENTION -> other.month() <= order.month();
+            case SOURCE, ORGANISATION -> true;
+          };
+    }
+
+    LocalDate cutOff() {
+      return LocalDate.of(2024, order.month() + 1, 1);
+    }
+  }
+
+  /** A running worker applies the recorded deletions to what has changed since it last did. */
+  record FinishDeletions() implements Action {}
+
+  /** A new worker applies the recorded deletions and erasures. */
   record Sweep() implements Action {}
 
   /** Each delivery has a day of its own, and the payloads of the last days stay. */

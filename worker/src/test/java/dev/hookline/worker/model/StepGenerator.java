@@ -1,6 +1,7 @@
 package dev.hookline.worker.model;
 
 import dev.hookline.worker.model.Order.Person;
+import dev.hookline.worker.model.Step.Delete.Scope;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -8,6 +9,7 @@ import java.util.SplittableRandom;
 /** Makes a random sequence, which depends only on its seed. */
 final class StepGenerator {
   private static final int STEPS = 16;
+  private static final int STEPS_WITH_DELETIONS = 22;
 
   private final long seed;
   private final SplittableRandom random;
@@ -16,6 +18,13 @@ final class StepGenerator {
   /** Every other sequence has a single event, so that all its steps act on the same row. */
   private final boolean hasOneEvent;
 
+  /** Every third sequence also deletes, and is longer because it has to replace those events. */
+  private final boolean deletes;
+
+  private final List<Order> deleted = new ArrayList<>();
+  private final List<Step.Delete> cutOffs = new ArrayList<>();
+  private int deletions;
+  private boolean isDeleting;
   private boolean isDamaged;
   private boolean hasBackup;
   private boolean hasErased;
@@ -23,13 +32,14 @@ final class StepGenerator {
   private StepGenerator(long seed) {
     this.seed = seed;
     random = new SplittableRandom(seed);
-    hasOneEvent = seed % 2 != 0;
+    deletes = Math.floorMod(seed, 3) == 2;
+    hasOneEvent = seed % 2 != 0 && !deletes;
   }
 
   static List<Step> sequence(long seed) {
     StepGenerator generator = new StepGenerator(seed);
     List<Step> steps = new ArrayList<>(List.of(generator.send(generator.hasOneEvent ? 1 : 3)));
-    while (steps.size() < STEPS) {
+    while (steps.size() < (generator.deletes ? STEPS_WITH_DELETIONS : STEPS)) {
       steps.add(generator.next());
     }
     return steps;
@@ -39,6 +49,9 @@ final class StepGenerator {
     // Little is reported complete during a loss, so a recovery follows soon.
     if (isDamaged && oneIn(3)) {
       return recover();
+    }
+    if (deletes && random.nextInt(5) < 3) {
+      return aroundDeletions();
     }
     return switch (random.nextInt(18)) {
       case 0, 1 -> hasOneEvent ? damage() : send(1 + random.nextInt(2));
@@ -52,6 +65,33 @@ final class StepGenerator {
       case 15, 16 -> hasBackup || oneIn(3) ? damage() : backUp();
       default -> step(new Step.RestartWorker(), 20);
     };
+  }
+
+  private Step aroundDeletions() {
+    List<Order> left =
+        orders.stream()
+            .filter(order -> !deleted.contains(order))
+            .filter(order -> cutOffs.stream().noneMatch(cutOff -> cutOff.hits(order)))
+            .toList();
+    if (isDeleting && oneIn(2)) {
+      isDeleting = false;
+      return step(new Step.FinishDeletions(), 0);
+    } else if (left.size() < 2) {
+      return send(3);
+    } else if (!deleted.isEmpty() && oneIn(4)) {
+      isDeleting = true;
+      return step(new Step.Resend(pick(deleted)), 0);
+    }
+    Scope[] scopes = Scope.values();
+    Step.Delete delete =
+        new Step.Delete(scopes[Math.floorMod(seed / 3 + deletions++, scopes.length)], pick(left));
+    left.stream().filter(delete::hits).forEach(deleted::add);
+    if (delete.scope() == Scope.CUT_OFF || delete.scope() == Scope.RETENTION) {
+      cutOffs.add(delete);
+    }
+    Step step = step(delete, 100);
+    isDeleting = step.killAfter() > 0;
+    return step;
   }
 
   private Step send(int count) {

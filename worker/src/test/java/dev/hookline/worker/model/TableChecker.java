@@ -34,6 +34,9 @@ final class TableChecker {
       WHERE (database = 'hookline' AND total_rows > 0 AND engine != 'MaterializedView' AND name != 'schema_migrations')
          OR (database = 'hookline_own' AND NOT startsWith(name, '.'))""";
 
+  private static final String HOURS =
+      "SELECT concatWithSeparator(' ', org, event_type, intDiv(toInt64(hour), 3600)) FROM v_events_by_hour";
+
   private final ClickHouseClient analyst;
   private final ClickHouseClient auditor;
   private final Model model;
@@ -47,7 +50,18 @@ final class TableChecker {
   void checkEvents() {
     assertThat(analyst.strings(Sql.of("SELECT event_id FROM v_events")))
         .as("the events")
+        .filteredOn(id -> !model.beingDeleted().contains(model.order(id)))
         .containsExactlyInAnyOrderElementsOf(model.orders().stream().map(Order::id).toList());
+    if (model.beingDeleted().isEmpty()) {
+      // The counts are not compared, because a duplicate that the job has missed counts again.
+      assertThat(analyst.strings(Sql.of(HOURS)))
+          .as("the hours of v_events_by_hour")
+          .hasSameElementsAs(model.orders().stream().map(TableChecker::hourOf).toList());
+    }
+  }
+
+  private static String hourOf(Order order) {
+    return order.org() + " " + order.type() + " " + order.time().getEpochSecond() / 3600;
   }
 
   /** Returns the checked rows. An event whose loss was accepted may still have one. */
@@ -58,6 +72,7 @@ final class TableChecker {
         .as("the rows of orders")
         .doesNotHaveDuplicates()
         .allMatch(files::includes)
+        .noneMatch(order -> model.isDeleted(order) && !model.beingDeleted().contains(order))
         .filteredOn(model.orders()::contains)
         .containsExactlyInAnyOrderElementsOf(
             model.orders().stream().filter(files::includes).toList());

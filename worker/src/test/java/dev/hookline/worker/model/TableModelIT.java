@@ -1,13 +1,18 @@
 package dev.hookline.worker.model;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.hookline.schema.MigratedDatabase;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -17,23 +22,26 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Looks for faults between features, by running random sequences of {@link Step}s against
  * ClickHouse and a {@link Model}. A table that is reported complete must equal the model, an intact
- * table must be reported complete, and after a finished erasure the value must be in no table.
+ * table must be reported complete, and after a finished erasure or deletion its data must be in no
+ * table.
  */
 class TableModelIT {
-  /** The first sequence of this seed combines all features. */
-  private static final long SEED = Long.getLong("model.seed", 3396);
+  /** The first sequence combines all features but deletions, and the last has every deletion. */
+  private static final List<Long> FIXED_SEEDS = List.of(3396L, 3397L, 4307L);
 
   private static final long SECONDS = Long.getLong("model.seconds", 3600);
   private static final long SHRINK_SECONDS = Long.getLong("model.shrinkSeconds", 30);
 
   /** By default, every machine runs the same steps. */
-  private static final long SEQUENCES = Long.getLong("model.seconds") == null ? 2 : Long.MAX_VALUE;
+  private static final boolean IS_FIXED =
+      Long.getLong("model.seed") == null && Long.getLong("model.seconds") == null;
 
   /** The steps up to the one that failed. */
   private record Failure(List<Step> steps, Throwable cause) {}
 
   @TempDir Path home;
   @TempDir Path trials;
+  private final Set<String> reached = new TreeSet<>();
   private long deadline;
 
   @Test
@@ -42,7 +50,8 @@ class TableModelIT {
     MigratedDatabase database = MigratedDatabase.withRealGrants(home, /* sync= */ false);
     try {
       allow(SECONDS);
-      for (long seed = SEED; seed - SEED < SEQUENCES && hasTime(); seed++) {
+      for (Iterator<Long> seeds = seeds(); seeds.hasNext() && hasTime(); ) {
+        long seed = seeds.next();
         System.out.println("-Dmodel.seed=" + seed);
         Optional<Failure> failure = run(database, StepGenerator.sequence(seed));
         if (failure.isPresent()) {
@@ -62,6 +71,21 @@ class TableModelIT {
     } finally {
       database.server().close();
     }
+    if (IS_FIXED) {
+      assertThat(reached)
+          .as("what the fixed seeds do with deletions")
+          .contains("kill", "worker", "redelivery", "restore")
+          .containsAll(Stream.of(Step.Delete.Scope.values()).map(Enum::name).toList());
+    }
+  }
+
+  /** A given seed runs alone, unless there is a time to fill with the next ones. */
+  private static Iterator<Long> seeds() {
+    return IS_FIXED
+        ? FIXED_SEEDS.iterator()
+        : Stream.iterate(Long.getLong("model.seed", FIXED_SEEDS.get(0)), seed -> seed + 1)
+            .limit(Long.getLong("model.seconds") == null ? 1 : Long.MAX_VALUE)
+            .iterator();
   }
 
   /** Starts no step after the deadline. */
@@ -78,6 +102,7 @@ class TableModelIT {
             "%3d. %s (%d ms)%n", i + 1, steps.get(i), (System.nanoTime() - start) / 1_000_000);
       }
     }
+    reached.addAll(trial.reached());
     return Optional.empty();
   }
 

@@ -4,34 +4,45 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.audit.LossDetector;
 import dev.hookline.clients.HooklineException;
+import dev.hookline.clients.changes.FeedPosition;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.Literals;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.config.Settings;
 import dev.hookline.maintenance.backup.Backup;
 import dev.hookline.maintenance.backup.BackupConfig;
 import dev.hookline.maintenance.backup.BackupService;
+import dev.hookline.maintenance.deletion.DeletionPreview;
+import dev.hookline.maintenance.deletion.DeletionService;
+import dev.hookline.maintenance.deletion.Selection;
 import dev.hookline.maintenance.erasure.ErasureConfig;
 import dev.hookline.maintenance.erasure.ErasureService;
 import dev.hookline.maintenance.erasure.Term;
 import dev.hookline.maintenance.recovery.DatabaseRepair;
 import dev.hookline.outbox.OutboxConfig;
+import dev.hookline.schema.Deletion;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.standalone.servers.Password;
 import dev.hookline.tables.TableUpdater;
 import dev.hookline.tables.UserTableMigrator;
 import dev.hookline.testsupport.proxy.ClickHouseProxy;
 import dev.hookline.worker.RetentionRuns;
+import dev.hookline.worker.model.Step.Delete.Scope;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
@@ -45,8 +56,8 @@ final class Trial {
 
   private static final String INSERT =
       """
-      INSERT INTO normalized_events (org, source, event_type, event_id, payload_time, event_time, received_at, version, payload, payload_size, ingest_block)
-      SELECT {org:String}, 'custom-shop', {type:String}, {id:String}, {time:DateTime64(3, 'UTC')} AS time, time,
+      INSERT INTO normalized_events (org, source, event_type, event_id, payload_time, event_time, event_time_source, received_at, version, payload, payload_size, ingest_block)
+      SELECT {org:String}, 'custom-shop', {type:String}, {id:String}, {time:DateTime64(3, 'UTC')} AS time, time, 'payload',
              {received:DateTime64(3, 'UTC')} AS received, 9223372036854775807 - toUnixTimestamp64Milli(received),
              {payload:String} AS body, length(body), generateUUIDv7()""";
 
@@ -55,6 +66,8 @@ final class Trial {
   private final Model model = new Model();
   private final CheckedWorker worker;
   private final Map<Backup, List<Model.Saved>> snapshots = new HashMap<>();
+  private final DeletionService workersDeletions;
+  private final Set<String> reached = new TreeSet<>();
   private int day;
   private int steps;
 
@@ -64,6 +77,7 @@ final class Trial {
     this.folder = folder;
     worker = new CheckedWorker(database, model);
     database.clear();
+    workersDeletions = erasures(database.as(Password.WRITER)).deletions();
     migrate(TableFiles.FIRST, 0);
   }
 
@@ -82,6 +96,10 @@ final class Trial {
       migrate(model.files().after(change.edit()), killAfter);
     } else if (action instanceof Step.Erase erase) {
       erase(erase, killAfter);
+    } else if (action instanceof Step.Delete delete) {
+      delete(delete, killAfter);
+    } else if (action instanceof Step.FinishDeletions) {
+      finishDeletions();
     } else if (action instanceof Step.Sweep) {
       model.sweep(asWriter(killAfter, writer -> erasures(writer).sweepNew(line -> {})));
     } else if (action instanceof Step.Expire expire) {
@@ -108,8 +126,20 @@ final class Trial {
     worker.checkAfterStep(step.workerLags());
   }
 
+  /** Returns what has happened around deletions, which depends on more than the steps' names. */
+  Set<String> reached() {
+    return reached;
+  }
+
+  private void note(boolean hasHappened, String what) {
+    if (hasHappened) {
+      reached.add(what);
+    }
+  }
+
   private void send(List<Order> orders) {
     for (Order order : orders) {
+      note(model.isDeleted(order), "redelivery");
       database
           .as(Password.JOB)
           .execute(
@@ -175,6 +205,79 @@ final class Trial {
     model.sweep(hasFinished);
   }
 
+  /** An operator repeats a command that has died before its record, and otherwise leaves it. */
+  private void delete(Step.Delete delete, int killAfter) {
+    boolean hasEvent = model.hasEventFor(delete);
+    AtomicBoolean isRecorded = new AtomicBoolean();
+    Consumer<ClickHouseClient> command =
+        writer -> {
+          isRecorded.set(record(delete, hasEvent, erasures(writer).deletions()));
+          erasures(writer).deletions().sweep(line -> {});
+        };
+    boolean hasFinished = asWriter(killAfter, command);
+    note(hasEvent, delete.scope().name());
+    note(hasEvent && isRecorded.get() && !hasFinished, "kill");
+    if (!hasFinished && !isRecorded.get()) {
+      hasFinished = asWriter(0, command);
+    }
+    if (isRecorded.get()) {
+      model.delete(delete, day);
+    }
+    if (hasFinished) {
+      model.finishDeletions();
+    }
+  }
+
+  /** Returns false if it has recorded nothing, because the events have already gone. */
+  private boolean record(Step.Delete delete, boolean hasEvent, DeletionService deletions) {
+    Order order = delete.order();
+    Scope scope = delete.scope();
+    if (scope == Scope.RETENTION) {
+      deletions.cutOff(
+          order.org(), "custom-shop", delete.cutOff().atStartOfDay(ZoneOffset.UTC).toInstant());
+      return true;
+    } else if (!hasEvent) {
+      return false;
+    }
+    // The model does not always know whether a payload is left.
+    String person =
+        "JSONExtractString(payload, 'email') = '%s' AND event_id IN %s"
+            .formatted(order.person().email, Literals.of(model.idsWithPayload()));
+    DeletionPreview preview =
+        deletions.preview(
+            new Selection(
+                order.org(),
+                Optional.of("shop").filter(any -> scope == Scope.SOURCE),
+                Optional.empty(),
+                scope == Scope.ID ? List.of(order.id()) : List.of(),
+                Optional.of(delete.cutOff()).filter(any -> scope == Scope.CUT_OFF),
+                Optional.of(person).filter(any -> scope == Scope.PERSON)));
+    assertThat(preview.isEmpty()).as("whether the preview is empty").isFalse();
+    deletions.delete(preview.draft().kind() == Deletion.Kind.ALL ? onToday(preview) : preview);
+    return true;
+  }
+
+  /** Dates a deletion by the sequence's calendar, in which the next deliveries come after it. */
+  private DeletionPreview onToday(DeletionPreview preview) {
+    Deletion old = preview.draft();
+    Deletion draft =
+        new Deletion(
+            old.id(),
+            old.kind(),
+            old.org(),
+            old.source(),
+            start(day),
+            old.events(),
+            old.neededUntil());
+    return new DeletionPreview(draft, preview.events(), 0, preview.tables(), 0, 0, List.of());
+  }
+
+  private void finishDeletions() {
+    note(!model.beingDeleted().isEmpty(), "worker");
+    workersDeletions.sweepIfChanged(FeedPosition.read(database.as(Password.WRITER)));
+    model.finishDeletions();
+  }
+
   private void recover(Step.Recover recover, int killAfter) {
     Optional<Backup> backup =
         listBackups().stream()
@@ -195,14 +298,21 @@ final class Trial {
           repair.finish();
         };
     if (!asWriter(killAfter, recovery)) {
+      model.restoreDeleted();
       worker.checkDuringRecovery();
       asWriter(0, recovery);
     }
-    model.recover(backup.map(snapshots::get).orElse(List.of()), recover.acceptsLoss());
+    List<Model.Saved> saved = backup.map(snapshots::get).orElse(List.of());
+    note(saved.stream().anyMatch(old -> old.isStored() && model.isDeleted(old.order())), "restore");
+    model.recover(saved, recover.acceptsLoss());
   }
 
   /** It names no single part, because the rows in a part depend on the timing of merges. */
   private void damage(Step.Damage damage) {
+    // Otherwise it would depend on the moment of a kill whether an event is lost or deleted.
+    if (!model.beingDeleted().isEmpty()) {
+      finishDeletions();
+    }
     String statement =
         damage.wholeMonth()
             ? "ALTER TABLE ${table} DETACH PARTITION ID {partition:String}"
