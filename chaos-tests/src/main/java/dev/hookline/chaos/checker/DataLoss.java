@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Describes a fault that destroyed a component's data, and the result of the recovery that
@@ -52,6 +53,12 @@ public record DataLoss(
       }
     }
     return SenderHistory.of(history.specs(), attempts);
+  }
+
+  /** Returns a copy after which some deleted events need not be back. */
+  DataLoss without(Set<String> deleted) {
+    List<String> kept = written.stream().filter(identity -> !deleted.contains(identity)).toList();
+    return new DataLoss(kept, lostAt, recoveredAt, missing, auditFindings);
   }
 
   private boolean mayBeGone(Attempt attempt) {

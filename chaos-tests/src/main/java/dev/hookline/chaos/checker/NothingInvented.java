@@ -20,7 +20,7 @@ public final class NothingInvented implements Checker {
     List<Violation> violations = new ArrayList<>();
     for (String identity : stored) {
       if (history.spec(identity).isEmpty()) {
-        violations.add(violation(identity, "has a row but was never sent"));
+        violations.add(violation(identity, "has a row but was never sent, or was deleted"));
       } else if (isInvalid(history, identity)) {
         violations.add(violation(history, identity, "has a row but is invalid"));
       } else if (!possible.contains(identity)) {

@@ -3,6 +3,7 @@ package dev.hookline.chaos.checker;
 import dev.hookline.audit.ObjectFindings;
 import dev.hookline.standalone.traffic.SenderHistory;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -26,5 +27,32 @@ public record Observations(
   public Observations after(DataLoss loss) {
     List<DataLoss> allLosses = Stream.concat(losses.stream(), Stream.of(loss)).toList();
     return new Observations(loss.weaken(history), tables, objects, allLosses);
+  }
+
+  /**
+   * Returns a copy in which some deleted events were never sent, so that each trace of them is a
+   * violation. Only the ledger may keep them, because a deletion does not reach a user's view.
+   */
+  public Observations without(Set<String> deleted) {
+    return new Observations(
+        without(history, deleted),
+        new TableContents(
+            tables.physical(),
+            tables.events(),
+            tables.ledger().stream().filter(row -> !deleted.contains(row.identity())).toList(),
+            tables.hours(),
+            tables.windows(),
+            tables.averages(),
+            tables.eventsByHour(),
+            tables.rejected()),
+        objects,
+        losses.stream().map(loss -> loss.without(deleted)).toList());
+  }
+
+  /** Returns a history in which some events were never sent. */
+  public static SenderHistory without(SenderHistory history, Set<String> deleted) {
+    return SenderHistory.of(
+        history.specs().stream().filter(spec -> !deleted.contains(spec.identity())).toList(),
+        history.attempts().stream().filter(sent -> !deleted.contains(sent.identity())).toList());
   }
 }

@@ -23,6 +23,8 @@ public enum Mutant {
    * resent block counts twice.
    */
   VIEW_WITHOUT_BLOCK_IN_KEY("ViewsAgree"),
+  /** A deletion keeps no record, so its events come back when Kafka's records are read again. */
+  DELETION_FORGOTTEN("NothingInvented", "PaymentsAgree"),
   /**
    * A rollup adds each new typed row to a stored sum, so a row that is written twice counts twice.
    */

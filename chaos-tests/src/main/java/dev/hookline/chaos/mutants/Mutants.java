@@ -23,7 +23,7 @@ public final class Mutants {
         EmbeddedClickHouse.startForTests(data.data("clickhouse"))) {
       List<Trial> trials = new ArrayList<>(GatewayTrials.run(clickHouse, data, dist, random));
       trials.addAll(JobTrials.run(clickHouse, random));
-      trials.add(RollupTrial.run(clickHouse, data.data("payment-tables")));
+      trials.addAll(PaymentTrials.run(clickHouse, data.data("payment-tables")));
       trials.addAll(StatusTrials.run(clickHouse, random));
       return trials;
     }

@@ -72,6 +72,7 @@ final class InjectorFactory {
       case SAVEPOINT -> new JobInjectors.Savepoint(stack);
       case JOB_DOWN -> new JobInjectors.Down(stack);
       case KILL_IN_FACTS -> new KillInFactsInjector(stack);
+      case KILL_IN_DELETION -> new KillInDeletionInjector(stack, fault);
       case ZOMBIE_TASKMANAGER ->
           new ZombieInjector(stack, new PauseInjector(selector(component, gateway)));
       case KILL_LEADER -> new KillLeaderInjector(stack);

@@ -55,7 +55,8 @@ public enum PipelineFault implements FaultKind {
   KILL_LEADER(Requirement.THREE_BROKERS, KAFKA),
   RESTORE_CLICKHOUSE(Requirement.ONE_BROKER, Resource.values()),
   LOSE_FLINK_STATE(Requirement.ONE_BROKER, Resource.values()),
-  LOSE_KAFKA(Requirement.ONE_BROKER, Resource.values());
+  LOSE_KAFKA(Requirement.ONE_BROKER, Resource.values()),
+  KILL_IN_DELETION(Requirement.ANY, Resource.WORKER, JOB, CLICKHOUSE, KAFKA);
 
   private final Requirement requirement;
 

@@ -20,6 +20,7 @@ import dev.hookline.chaos.stack.Wait;
 import dev.hookline.chaos.tables.TablesReader;
 import dev.hookline.chaos.workload.ChaosWorkload;
 import dev.hookline.clients.Sleeper;
+import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.clients.kafka.WebhookLog;
 import dev.hookline.clients.progress.CatchUp;
 import dev.hookline.clients.progress.JobProgress;
@@ -248,6 +249,7 @@ final class ScheduleRun {
     Instant start = Instant.now();
     awaitDrain()
         .ifPresent(reason -> violations.add(new Violation(DrainedInTime.NAME, "drain", reason)));
+    awaitDeletions();
 
     SenderHistory history = log.history();
     violations.addAll(DrainedInTime.neverAccepted(history));
@@ -266,6 +268,7 @@ final class ScheduleRun {
       loss.auditFindings()
           .forEach(text -> violations.add(new Violation("RecoveryAudited", "audit", text)));
     }
+    observed = observed.without(stack.deletedEvents());
     violations.addAll(Checkers.check(observed));
     violations.addAll(FactsAgree.check(stack.sql(), DRAIN_TIMEOUT, progress));
     violations.addAll(
@@ -273,7 +276,12 @@ final class ScheduleRun {
     if (!losses.isEmpty()) {
       awaitWorkersAudit(start);
     }
-    long differingBlocks = new BreakableView(stack.sql()).differingBlocks();
+    List<String> withDeletedEvents =
+        tables.ledger().stream()
+            .filter(row -> stack.deletedEvents().contains(row.identity()))
+            .map(TableContents.LedgerRow::ingestBlock)
+            .toList();
+    long differingBlocks = new BreakableView(stack.sql()).differingBlocks(withDeletedEvents);
     if (differingBlocks != 0) {
       violations.add(
           new Violation(
@@ -284,8 +292,26 @@ final class ScheduleRun {
     restartDeadProcesses();
   }
 
+  /** Waits for the worker to complete a killed deletion, and records a violation on a timeout. */
+  private void awaitDeletions() {
+    Sql stored = Sql.of("SELECT concat(org, ':', source, ':', event_id) FROM normalized_events");
+    try {
+      new Wait("the deleted events to go", RECOVERY_TIMEOUT)
+          .pollingEvery(Duration.ofSeconds(1))
+          .until(
+              () ->
+                  stack.sql().strings(stored).stream()
+                      .filter(stack.deletedEvents()::contains)
+                      .count(),
+              left -> left == 0);
+    } catch (Wait.TimedOutException e) {
+      result.violations.add(new Violation(DrainedInTime.NAME, "deletion", e.getMessage()));
+    }
+  }
+
   private void checkStatus(List<StatusSample> samples) {
-    LiveObservations observed = new LiveObservations(log.history(), samples);
+    SenderHistory history = Observations.without(log.history(), stack.deletedEvents());
+    LiveObservations observed = new LiveObservations(history, samples);
     for (DataLoss loss : losses) {
       observed = observed.after(loss);
     }

@@ -2,6 +2,7 @@ package dev.hookline.chaos.stack;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
+import java.util.List;
 
 /**
  * A materialized view that counts events and can be switched to throw an error. Its target table
@@ -68,16 +69,18 @@ public final class BreakableView {
   /**
    * Returns the number of insert blocks for which the view's count differs from the number of rows
    * in {@code normalized_events}.
+   *
+   * @param ignored the blocks with deleted events, which a user's view goes on counting
    */
-  public long differingBlocks() {
+  public long differingBlocks(List<String> ignored) {
     String query =
         """
         SELECT count()
         FROM (SELECT ingest_block, count() AS n FROM normalized_events GROUP BY ingest_block) AS base
         FULL JOIN (SELECT ingest_block, sum(events) AS n FROM chaos_counted FINAL
           GROUP BY ingest_block) AS seen USING ingest_block
-        WHERE base.n != seen.n""";
-    return Long.parseLong(writer.text(query, "TSV").strip());
+        WHERE base.n != seen.n AND NOT has({ignored:Array(String)}, toString(ingest_block))""";
+    return writer.one(Sql.of(query).bind("ignored", ignored), Long.class);
   }
 
   private void execute(String statement) {

@@ -23,6 +23,7 @@ import dev.hookline.standalone.servers.Password;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.standalone.servers.StandaloneException;
 import dev.hookline.standalone.servers.kafka.KafkaCluster;
+import dev.hookline.standalone.servers.process.ChildProcess;
 import dev.hookline.standalone.supervisor.ServerGroup;
 import dev.hookline.standalone.supervisor.ServerProcess;
 import dev.hookline.testsupport.proxy.FaultyProxy;
@@ -37,6 +38,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -66,6 +69,9 @@ public final class ChaosStack implements AutoCloseable {
    */
   public static final String WORKER_PROXY = "worker";
 
+  /** The name of the proxy through which {@link #startCommand} reaches ClickHouse. */
+  public static final String COMMAND_PROXY = "command";
+
   /**
    * The size of the {@link SmallDisk} for ClickHouse's data. Inserts need 256 MiB of free space,
    * and 20 fault schedules write about another 256 MiB.
@@ -86,6 +92,7 @@ public final class ChaosStack implements AutoCloseable {
   private final List<AutoCloseable> opened = new ArrayList<>();
 
   private final List<WrongClock> wrongClocks = new CopyOnWriteArrayList<>();
+  private final Set<String> deletedEvents = ConcurrentHashMap.newKeySet();
 
   private DataDirectory directory;
   private Hosts hosts;
@@ -95,6 +102,7 @@ public final class ChaosStack implements AutoCloseable {
   private SmallDisk disk;
   private JobCluster job;
   private FlinkClient flink;
+  private ServerLauncher launcher;
   private ServerProcess worker;
   private ServerProcess console;
 
@@ -216,10 +224,11 @@ public final class ChaosStack implements AutoCloseable {
 
   private void startGatewaysAndWorker() {
     progress.accept("starting the gateways, the worker and the console");
-    ServerLauncher launcher = new ServerLauncher(plan.dist(), directory, kafkaForClients());
+    launcher = new ServerLauncher(plan.dist(), directory, kafkaForClients());
     for (int number = 1; number <= GATEWAYS; number++) {
       gateways.add(closeLater(launcher.startGateway("gateway-" + number, proxyAddress("redis"))));
     }
+    openProxy(COMMAND_PROXY, servers.clickHouse().httpUrl());
     openProxy(WORKER_PROXY, servers.clickHouse().httpUrl());
     String clickHouseUrl = "http://" + proxyAddress(WORKER_PROXY);
     worker =
@@ -272,6 +281,17 @@ public final class ChaosStack implements AutoCloseable {
   /** Returns the modifiable list of all periods in which a gateway's clock was wrong. */
   public List<WrongClock> wrongClocks() {
     return wrongClocks;
+  }
+
+  /** Returns the modifiable set of the identities of all events that were deleted on purpose. */
+  public Set<String> deletedEvents() {
+    return deletedEvents;
+  }
+
+  /** Starts {@code hookline} with these arguments. The caller must end the process. */
+  public ChildProcess startCommand(List<String> arguments) {
+    String url = "http://" + proxyAddress(COMMAND_PROXY);
+    return launcher.startCommand(arguments, servers.clickHouse(), url, job.cluster().endpoint());
   }
 
   /** Returns a gateway by its number, from 1. */
@@ -357,8 +377,8 @@ public final class ChaosStack implements AutoCloseable {
   }
 
   /**
-   * Returns a proxy by its name: {@code kafka}, {@code redis}, {@code clickhouse} or {@code
-   * worker}.
+   * Returns a proxy by its name: {@code kafka}, {@code redis}, {@code clickhouse}, {@code worker}
+   * or {@code command}.
    */
   public FaultyProxy proxy(String component) {
     return Objects.requireNonNull(proxies.get(component), "no proxy for " + component);

@@ -4,6 +4,8 @@ import dev.hookline.chaos.workload.ChaosWorkload;
 import dev.hookline.standalone.servers.DataDirectory;
 import dev.hookline.standalone.servers.PrivateFile;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
+import dev.hookline.standalone.servers.process.ChildProcess;
+import dev.hookline.standalone.servers.process.Jvm;
 import dev.hookline.standalone.supervisor.ServerProcess;
 import dev.hookline.standalone.supervisor.ServerProcess.Launch;
 import dev.hookline.standalone.supervisor.ServerProcess.Program;
@@ -12,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Writes the settings of the gateways, the worker and the console, and starts them. */
+/** Writes the settings of the gateways, the worker, the console and commands, and starts them. */
 final class ServerLauncher {
 
   private static final String GATEWAY_SETTINGS =
@@ -44,6 +46,16 @@ final class ServerLauncher {
       admin: "%s"
       flink: "%s"
       worker: %s
+      """;
+
+  private static final String INSTALLATION =
+      """
+      gateway: "%1$s"
+      admin: "%1$s"
+      kafka: {bootstrapServers: "%2$s"}
+      clickhouse: {url: "%3$s", analystPassword: "%4$s", writerPassword: "%5$s"}
+      flink: "%6$s"
+      erasure: {directory: "%7$s"}
       """;
 
   private final Path dist;
@@ -105,6 +117,29 @@ final class ServerLauncher {
             flinkUrl,
             workerUrl);
     return start(Program.CONSOLE, name, yaml, listen, listen);
+  }
+
+  /** Starts a command that needs only ClickHouse. */
+  ChildProcess startCommand(
+      List<String> arguments, EmbeddedClickHouse clickHouse, String url, String flinkUrl) {
+    Path file = directory.root().resolve("installation.yaml");
+    PrivateFile.write(
+        file,
+        INSTALLATION.formatted(
+            adminUrls.get(0),
+            kafka,
+            url,
+            clickHouse.analystPassword(),
+            clickHouse.writerPassword(),
+            flinkUrl,
+            directory.data("erasures")));
+    List<Path> libs = new ArrayList<>(Program.WORKER.libs(dist));
+    libs.set(0, dist.resolve("lib/standalone"));
+    List<String> command =
+        new ArrayList<>(Jvm.command("64m", "256m", libs, "dev.hookline.cli.HooklineMain"));
+    command.addAll(arguments);
+    command.add("--installation=" + file);
+    return ChildProcess.builder("hookline", command).log(directory.log("command")).start();
   }
 
   private ServerProcess start(

@@ -74,10 +74,16 @@ public final class ShortSchedules {
 
   private static Fault fault(FaultKind kind) {
     // The sink's own tests already break inserts of events, so these choices select the tables of
-    // hourly activity and rejects. For other kinds any number will do, as long as each kind gets a
-    // different one.
+    // hourly activity and rejects. A deletion is left to the worker, with its events still stored.
+    // For other kinds any number will do, as long as each kind gets a different one.
     int choice =
-        Map.<FaultKind, Integer>of(PipelineFault.CUT_INSERT, 2, PipelineFault.DROP_RESPONSE, 3)
+        Map.<FaultKind, Integer>of(
+                PipelineFault.CUT_INSERT,
+                2,
+                PipelineFault.DROP_RESPONSE,
+                3,
+                PipelineFault.KILL_IN_DELETION,
+                1)
             .getOrDefault(kind, FaultKinds.ALL.indexOf(kind));
     return new Fault(kind, choice, FIRST_FAULT_DELAY, Schedule.duration(kind, DURATION_FRACTION));
   }

@@ -11,6 +11,7 @@ import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import dev.hookline.testsupport.junit.ServersExtension;
 import java.net.URI;
+import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -53,7 +54,7 @@ class BreakableViewIT {
   void reportsTheBlocksThatTheFailingViewMissed() {
     insert("one");
     assertThat(counted()).isEqualTo(1);
-    assertThat(view.differingBlocks()).isZero();
+    assertThat(view.differingBlocks(List.of())).isZero();
 
     view.startFailing();
     assertThatThrownBy(() -> insert("two"))
@@ -61,12 +62,12 @@ class BreakableViewIT {
         .hasMessageContaining("this view is broken on purpose");
     assertThat(rows()).as("rows in the table").isEqualTo(2);
     assertThat(counted()).isEqualTo(1);
-    assertThat(view.differingBlocks()).isEqualTo(1);
+    assertThat(view.differingBlocks(List.of())).isEqualTo(1);
 
     view.stopFailing();
     insert("three");
     assertThat(counted()).isEqualTo(2);
-    assertThat(view.differingBlocks()).as("the missed block stays missing").isEqualTo(1);
+    assertThat(view.differingBlocks(List.of())).as("the missed block stays missing").isEqualTo(1);
   }
 
   private long counted() {
