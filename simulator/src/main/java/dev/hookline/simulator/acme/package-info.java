@@ -2,9 +2,7 @@
  * Simulates the daily work of a company, using the GitHub and Jira objects of {@link
  * dev.hookline.simulator.organisation}.
  *
- * <p>{@link dev.hookline.simulator.acme.AcmeHistory} generates the demo's webhooks. {@link
- * dev.hookline.simulator.acme.OrganisationHistory} generates those of a company of any size, for
- * tests and benchmarks.
+ * <p>{@link dev.hookline.simulator.acme.AcmeHistory} generates the demo's webhooks.
  *
  * <p>A later run of the demo recognizes stored webhooks by their delivery ids. A change to this
  * package must therefore keep the order in which the demo's history draws random numbers and
