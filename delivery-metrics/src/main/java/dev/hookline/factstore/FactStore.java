@@ -1,5 +1,8 @@
 package dev.hookline.factstore;
 
+import java.util.Optional;
+import java.util.HashSet;
+import java.util.Set;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.changes.FeedPosition;
 import dev.hookline.clients.changes.FeedReader;
@@ -163,7 +166,8 @@ public final class FactStore {
     List<Mismatch> mismatches = new ArrayList<>();
     for (Scope scope : scopes) {
       List<Task> batch = List.of(Task.whole(scope, Instant.EPOCH));
-      audit(organisations.get(scope.org()), batch, mismatches);
+      Optional.ofNullable(organisations.get(scope.org()))
+          .ifPresent(organisation -> audit(organisation, batch, mismatches));
     }
     return mismatches;
   }
@@ -280,7 +284,13 @@ public final class FactStore {
     List<InsertedRows> inserted = inserts.objects(from, next);
     List<String> withNewCatalog = inserts.catalogs(from, next);
     if (!continues) {
+      // An organisation without any row has been deleted.
+      Set<String> known = new HashSet<>(withNewCatalog);
+      stale.forEach(scope -> known.add(scope.org()));
+      inserted.forEach(rows -> known.add(rows.org()));
       organisations.values().forEach(OrganisationPlanner::reset);
+      organisations.keySet().retainAll(known);
+      errors.keySet().removeIf(scope -> !known.contains(scope.org()));
     }
     stale.forEach(scope -> organisation(scope.org()).addStale(scope));
     inserted.forEach(rows -> organisation(rows.org()).add(rows));

@@ -119,6 +119,7 @@ public final class DeleteCommand extends JsonCommand {
         installation.wakeWorker();
         if (preview.draft().kind() == Deletion.Kind.ALL) {
           CliPlugin.all().forEach(plugin -> plugin.afterObjectsChanged(installation, terminal));
+          deletions.sweep(step -> {}); // of the metrics that the worker has written meanwhile
         }
       }
       terminal.result(toJson(preview).put("deleted", !preview.isEmpty()));

@@ -1,5 +1,6 @@
 package dev.hookline.maintenance.deletion;
 
+import dev.hookline.clients.clickhouse.Literals;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.schema.DeletedRows;
@@ -48,8 +49,8 @@ final class DeletionLister {
     return new Deletion(id, kind, org, source, until, draft.events(), needed);
   }
 
-  /** Records the stored events that only a rule covers, and returns all deletions. */
-  DeletedRows listCovered(DeletedRows deleted) {
+  /** Records the events of some months that only a rule covers, and returns all deletions. */
+  DeletedRows listCovered(DeletedRows deleted, List<String> months) {
     List<Deletion> all = new ArrayList<>(deleted.deletions());
     for (Deletion rule : deleted.rules()) {
       DeletedRows known = new DeletedRows(writer.database(), List.copyOf(all));
@@ -59,9 +60,9 @@ final class DeletionLister {
               ? "NOT " + known.of(Kind.ALL).byId(Columns.EVENTS)
               : MAY_ESCAPE_CUT_OFF + " AND NOT " + known.byId(Columns.EVENTS);
       String hashes =
-          "SELECT %s FROM normalized_events WHERE %s AND %s"
+          "SELECT %s FROM normalized_events WHERE _partition_id IN %s AND %s AND %s"
               .formatted(
-                  Columns.EVENTS.hashes(), rowsOf(rule).byRule(Columns.EVENTS), needsListing);
+                  Columns.EVENTS.hashes(), Literals.of(months), rowsOf(rule).byRule(Columns.EVENTS), needsListing);
       Deletion list = draft(rule.kind(), rule.org(), rule.source(), rule.until(), Sql.of(hashes));
       if (list.events() > 0) {
         store.add(list);

@@ -51,7 +51,7 @@ public record DeletionPreview(
 
   static DeletionPreview read(ClickHouseClient client, Selection selection, Deletion draft) {
     DeletedRows deleted = new DeletedRows(client.database(), List.of(draft));
-    String selected = deleted.condition(Columns.EVENTS);
+    String selected = selection.filter("event_time") + " AND " + deleted.condition(Columns.EVENTS);
     List<Events> events =
         client.list(
             Sql.of(
@@ -60,9 +60,17 @@ public record DeletionPreview(
                 FROM normalized_events WHERE %s GROUP BY source, type ORDER BY events DESC, source, type"""
                     .formatted(selected)),
             Events.class);
+    // It only saves hashing every row's id.
+    String period =
+        draft.kind() != Deletion.Kind.CHOSEN
+            ? "true"
+            : "toUnixTimestamp64Milli(event_time) BETWEEN %d AND %d"
+                .formatted(
+                    events.stream().mapToLong(one -> one.first().toEpochMilli()).min().orElse(0),
+                    events.stream().mapToLong(one -> one.last().toEpochMilli()).max().orElse(0));
     List<TableRows> tables = new ArrayList<>();
     for (TypedTable table : TypedTables.list(client)) {
-      tables.add(rowsOf(client, table, deleted));
+      tables.add(rowsOf(client, table, deleted, period));
     }
     tables.removeIf(table -> table.rows() == 0);
     String organisation = Selection.of(selection.org()).scope();
@@ -81,9 +89,9 @@ public record DeletionPreview(
         unknownIds(client, selection));
   }
 
-  private static TableRows rowsOf(ClickHouseClient client, TypedTable table, DeletedRows deleted) {
+  private static TableRows rowsOf(ClickHouseClient client, TypedTable table, DeletedRows deleted, String period) {
     Columns columns = new Columns(table.rowSource(), "event_time", "received_at");
-    String selected = deleted.condition(columns);
+    String selected = period + " AND " + deleted.condition(columns);
     long rows = count(client, table.storedName() + " WHERE " + selected);
     if (rows == 0 || !table.hasKey()) {
       return new TableRows(table.name(), rows, 0);

@@ -1,5 +1,7 @@
 package dev.hookline.maintenance.deletion;
 
+import static java.util.stream.Collectors.joining;
+
 import dev.hookline.clients.changes.FeedPosition;
 import dev.hookline.clients.changes.TablePosition;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
@@ -7,7 +9,6 @@ import dev.hookline.clients.clickhouse.Literals;
 import dev.hookline.clients.clickhouse.MutationRunner;
 import dev.hookline.clients.clickhouse.Replicas;
 import dev.hookline.clients.clickhouse.Sql;
-import dev.hookline.maintenance.table.MergeTreeTable;
 import dev.hookline.maintenance.table.RefreshJournal;
 import dev.hookline.maintenance.table.TableFailures;
 import dev.hookline.schema.ApplicationSchema;
@@ -21,12 +22,15 @@ import dev.hookline.schema.Schema;
 import dev.hookline.schema.objects.ObjectTable;
 import dev.hookline.tables.typed.TypedTable;
 import dev.hookline.tables.typed.TypedTables;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * One pass that removes the rows of the recorded deletions from every table. Each step follows from
@@ -36,6 +40,7 @@ import java.util.function.Consumer;
  */
 final class DeletionSweep {
   private static final String EVENTS = FeedPosition.EVENTS;
+  private static final String UNDATED = "197001";
 
   /** The tables that say what was received, with the time of each row. */
   private static final Map<String, String> RECEIPTS =
@@ -84,7 +89,7 @@ final class DeletionSweep {
     Set<String> tables = new HashSet<>(position.tables());
     tables.removeAll(Set.of("erasure_sweeps", "audits", "loss_checks", "receiving_checks"));
     ApplicationSchema.INSTALLED.ifPresent(
-        schema -> tables.removeIf(table -> table.startsWith(schema.computedPrefix())));
+        schema -> tables.remove(schema.computedPrefix() + "progress"));
     return tables;
   }
 
@@ -94,13 +99,13 @@ final class DeletionSweep {
     List<String> months = find(EVENTS, deleted.condition(Columns.EVENTS));
     if (!months.isEmpty()) {
       progress.accept("recording the events");
-      deleted = lister.listCovered(deleted);
+      deleted = lister.listCovered(deleted, months);
       swept = FeedPosition.START; // their objects may have been written before the last pass
     }
-    deleteCountsAndKeys(!months.isEmpty());
+    deleteCountsAndKeys(months);
     // The count of a lost event, or of a merged duplicate, has no event that leads to its block.
     deleteFound("events_by_hour", deleted.of(Kind.BEFORE).byRule(Columns.at("hour")));
-    deleteObjects(!months.isEmpty());
+    deleteObjects();
     deleteEvents(months);
     deleteRejects();
     correctPersonHours();
@@ -126,38 +131,45 @@ final class DeletionSweep {
   }
 
   /** A block that the sink sends again can bring back its keys and counts without its events. */
-  private void deleteCountsAndKeys(boolean hasEvents) {
-    String keys = "event_key IN (" + deleted.listed("event_key") + ")";
-    if (hasEvents) {
-      keys +=
-          " OR (payload_time, event_key) IN (SELECT payload_time, sipHash64(org, source, event_id) FROM %s WHERE %s)"
-              .formatted(qualified(EVENTS), deleted.byRule(Columns.EVENTS));
-    } else if (find("event_keys", keys).isEmpty()) {
+  private void deleteCountsAndKeys(List<String> eventMonths) {
+    String isListed = "event_key IN (" + deleted.listed("event_key") + ")";
+    Set<String> months = new TreeSet<>(eventMonths);
+    months.addAll(find("event_keys", isListed));
+    if (months.isEmpty()) {
       return;
     }
     String covered = deleted.condition(Columns.EVENTS);
+    String inMonths = " WHERE _partition_id IN " + Literals.of(List.copyOf(months)) + " AND ";
+    String events = qualified(EVENTS) + inMonths;
     String inBlocks =
-        """
-        %s AND ingest_block IN (
-            SELECT ingest_block FROM %s WHERE %s UNION ALL SELECT ingest_block FROM %s WHERE event_key IN (%s))"""
+        "%s AND ingest_block IN (SELECT ingest_block FROM %s UNION ALL SELECT ingest_block FROM %s)"
             .formatted(
                 deleted.inScope(Columns.EVENTS),
-                qualified(EVENTS),
-                covered,
-                qualified("event_keys"),
-                deleted.listed("event_key"));
-    String remaining = inBlocks + " AND NOT " + covered;
+                events + covered,
+                qualified("event_keys") + inMonths + isListed);
+    // The hour of an event without a time can lie in any month.
+    String inHours = months.contains(UNDATED) ? "true" : "toYYYYMM(%1$s) IN " + months;
+    String remaining = inHours.formatted("event_time") + " AND " + inBlocks + " AND NOT " + covered;
     begin("events_by_hour");
     writer.text(EventHours.recount(remaining), "TSV");
     Replicas.delete(
         writer,
         "events_by_hour",
-        "%s AND (%s) NOT IN (%s)"
-            .formatted(inBlocks, EventHours.KEY, EventHours.keys(qualified(EVENTS), remaining)));
-    delete("event_keys", findInAll("event_keys", keys), keys);
+        "%s AND %s AND (%s) NOT IN (%s)"
+            .formatted(
+                inHours.formatted("hour"),
+                inBlocks,
+                EventHours.KEY,
+                EventHours.keys(qualified(EVENTS), remaining)));
+    delete(
+        "event_keys",
+        List.copyOf(months),
+        isListed
+            + " OR (payload_time, event_key) IN (SELECT payload_time, sipHash64(org, source, event_id) FROM %s)"
+                .formatted(events + deleted.byRule(Columns.EVENTS)));
   }
 
-  private void deleteObjects(boolean hasEvents) {
+  private void deleteObjects() {
     DeletedRows all = deleted.of(Kind.ALL);
     if (all.isEmpty()) {
       return;
@@ -168,29 +180,40 @@ final class DeletionSweep {
     RECEIPTS.forEach(
         (table, time) ->
             deleteFound(table, all.byRule(Columns.at("toDateTime64(" + time + ", 3)"))));
-    boolean isApplied =
-        objects.stream().anyMatch(changed::contains)
-            || (hasEvents && !find(EVENTS, all.condition(Columns.EVENTS)).isEmpty());
+    boolean isApplied = objects.stream().anyMatch(changed::contains);
     ApplicationSchema.INSTALLED.ifPresent(
-        application -> deleteFromApplication(application, all, isApplied));
+        application -> deleteFromApplication(application, all, objects, isApplied));
   }
 
-  /** The application computes the rows of a remaining source, or of a reused name, again. */
+  /**
+   * The application computes the rows of a remaining source again. It may write some while their
+   * input is being deleted, so a later pass removes all rows of an organisation without any input.
+   */
   private void deleteFromApplication(
-      ApplicationSchema application, DeletedRows all, boolean isApplied) {
+      ApplicationSchema application, DeletedRows all, List<String> inputs, boolean isApplied) {
     DeletedRows organisations = all.where(deletion -> deletion.source().isEmpty());
-    List<String> names = all.deletions().stream().map(Deletion::org).distinct().toList();
-    List<String> tables =
-        Schema.all().stream().skip(1).flatMap(schema -> schema.tables().stream()).toList();
-    for (MergeTreeTable table : MergeTreeTable.all(writer).values()) {
-      String time = application.writtenAt().get(table.name());
-      if (time != null) {
-        deleteFound(table.name(), organisations.byRule(Columns.at(time)));
-      } else if (isApplied && tables.contains(table.name()) && table.hasColumn("org")) {
-        String rows = "org IN " + Literals.of(names);
-        delete(table.name(), findInAll(table.name(), rows), rows);
-      }
+    application
+        .writtenAt()
+        .forEach((table, time) -> deleteFound(table, organisations.byRule(Columns.at(time))));
+    List<String> names = new ArrayList<>(all.deletions().stream().map(Deletion::org).toList());
+    if (!isApplied) {
+      String anyRow = "(SELECT DISTINCT org FROM %s WHERE org IN " + Literals.of(names) + ")";
+      Stream<String> tables = Stream.concat(inputs.stream(), application.writtenAt().keySet().stream());
+      names.removeAll(
+          writer.strings(Sql.of(tables.map(anyRow::formatted).collect(joining(" UNION ALL ")))));
     }
+    String rows = "org IN " + Literals.of(names);
+    for (String table : names.isEmpty() ? List.<String>of() : computedTables(application)) {
+      delete(table, findInAll(table, rows), rows);
+    }
+  }
+
+  private static List<String> computedTables(ApplicationSchema application) {
+    return Schema.all().stream()
+        .skip(1)
+        .flatMap(schema -> schema.tables().stream())
+        .filter(table -> !table.startsWith(Schema.LOG) && !application.writtenAt().containsKey(table))
+        .toList();
   }
 
   /** An event that has arrived during this pass is left to the next, which also finds its key. */
@@ -257,8 +280,9 @@ final class DeletionSweep {
   private void deleteCovered(String table, Columns columns, List<String> partitions, Sql limit) {
     for (boolean isRule : partitions.isEmpty() ? List.<Boolean>of() : List.of(true, false)) {
       Sql rows =
-          Sql.of((isRule ? deleted.byRule(columns) : deleted.byId(columns)) + " AND ${limit}")
-              .with("limit", limit);
+          Sql.of("_partition_id IN " + Literals.of(partitions) + " AND ${limit} AND ${covered}")
+              .with("limit", limit)
+              .with("covered", isRule ? deleted.byRule(columns) : deleted.byId(columns));
       List<String> found = partitionsWith(table, rows);
       if (!found.isEmpty()) {
         begin(table);

@@ -1,5 +1,6 @@
 package dev.hookline.maintenance.deletion;
 
+import java.util.stream.Stream;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Literals;
@@ -114,6 +115,9 @@ public record Selection(
     type.ifPresent(name -> all.add("event_type = " + Literals.of(name)));
     cutOff().ifPresent(day -> all.add(time + " < " + Literals.of(day)));
     if (!ids.isEmpty()) {
+      // The first comparison is there only because it can use the index.
+      List<String> bare = ids.stream().map(id -> id.replaceFirst("^[^:]*:[^:]*:", "")).toList();
+      all.add("event_id IN " + Literals.of(Stream.concat(ids.stream(), bare.stream()).toList()));
       all.add(
           "(event_id IN %1$s OR concat(org, ':', source, ':', event_id) IN %1$s)"
               .formatted(Literals.of(ids)));
