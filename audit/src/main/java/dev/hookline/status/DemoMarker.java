@@ -3,6 +3,7 @@ package dev.hookline.status;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.ClickHouseException;
 import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.schema.DeletedRows;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,7 +25,9 @@ public record DemoMarker(Path file) {
   /** Returns whether all stored events are the demo's. In doubt, they are not. */
   public boolean matches(ClickHouseClient clickHouse) {
     try {
-      return Files.readString(file).equals(content(clickHouse));
+      // After a deletion, other events could bring the count back to the demo's.
+      return Files.readString(file).equals(content(clickHouse))
+          && DeletedRows.read(clickHouse).isEmpty();
     } catch (IOException | ClickHouseException e) {
       return false;
     }

@@ -1,8 +1,5 @@
 package dev.hookline.factstore;
 
-import java.util.Optional;
-import java.util.HashSet;
-import java.util.Set;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.changes.FeedPosition;
 import dev.hookline.clients.changes.FeedReader;
@@ -21,10 +18,13 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicBoolean;

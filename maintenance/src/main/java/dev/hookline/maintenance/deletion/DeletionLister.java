@@ -1,7 +1,7 @@
 package dev.hookline.maintenance.deletion;
 
-import dev.hookline.clients.clickhouse.Literals;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.Literals;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.schema.DeletedRows;
 import dev.hookline.schema.DeletedRows.Columns;
@@ -62,7 +62,10 @@ final class DeletionLister {
       String hashes =
           "SELECT %s FROM normalized_events WHERE _partition_id IN %s AND %s AND %s"
               .formatted(
-                  Columns.EVENTS.hashes(), Literals.of(months), rowsOf(rule).byRule(Columns.EVENTS), needsListing);
+                  Columns.EVENTS.hashes(),
+                  Literals.of(months),
+                  rowsOf(rule).byRule(Columns.EVENTS),
+                  needsListing);
       Deletion list = draft(rule.kind(), rule.org(), rule.source(), rule.until(), Sql.of(hashes));
       if (list.events() > 0) {
         store.add(list);

@@ -89,7 +89,8 @@ public record DeletionPreview(
         unknownIds(client, selection));
   }
 
-  private static TableRows rowsOf(ClickHouseClient client, TypedTable table, DeletedRows deleted, String period) {
+  private static TableRows rowsOf(
+      ClickHouseClient client, TypedTable table, DeletedRows deleted, String period) {
     Columns columns = new Columns(table.rowSource(), "event_time", "received_at");
     String selected = period + " AND " + deleted.condition(columns);
     long rows = count(client, table.storedName() + " WHERE " + selected);

@@ -198,7 +198,8 @@ final class DeletionSweep {
     List<String> names = new ArrayList<>(all.deletions().stream().map(Deletion::org).toList());
     if (!isApplied) {
       String anyRow = "(SELECT DISTINCT org FROM %s WHERE org IN " + Literals.of(names) + ")";
-      Stream<String> tables = Stream.concat(inputs.stream(), application.writtenAt().keySet().stream());
+      Stream<String> tables =
+          Stream.concat(inputs.stream(), application.writtenAt().keySet().stream());
       names.removeAll(
           writer.strings(Sql.of(tables.map(anyRow::formatted).collect(joining(" UNION ALL ")))));
     }
@@ -212,7 +213,8 @@ final class DeletionSweep {
     return Schema.all().stream()
         .skip(1)
         .flatMap(schema -> schema.tables().stream())
-        .filter(table -> !table.startsWith(Schema.LOG) && !application.writtenAt().containsKey(table))
+        .filter(
+            table -> !table.startsWith(Schema.LOG) && !application.writtenAt().containsKey(table))
         .toList();
   }
 

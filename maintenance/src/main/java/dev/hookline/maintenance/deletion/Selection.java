@@ -1,6 +1,5 @@
 package dev.hookline.maintenance.deletion;
 
-import java.util.stream.Stream;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Literals;
@@ -16,6 +15,7 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 import java.util.StringJoiner;
+import java.util.stream.Stream;
 
 /**
  * The events of an organisation that a user wants to delete. All given parts must match.

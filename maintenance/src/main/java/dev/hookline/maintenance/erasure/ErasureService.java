@@ -263,7 +263,7 @@ public final class ErasureService implements AutoCloseable {
     try {
       deletion.run();
     } catch (HooklineException e) {
-      erasure.get();
+      var unused = erasure.get();
       throw e;
     }
     return erasure.get();

@@ -1,14 +1,12 @@
 package dev.hookline.tables.typed;
 
-import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Literals;
-import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.clients.clickhouse.MutationRunner;
+import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.tables.ErasureScope;
 import dev.hookline.tables.typed.TypedRowSearch.Cell;
 import dev.hookline.tables.typed.TypedRowSearch.Match;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

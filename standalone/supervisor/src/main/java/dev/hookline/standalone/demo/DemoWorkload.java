@@ -10,6 +10,7 @@ import dev.hookline.provider.Provider;
 import dev.hookline.provider.Providers;
 import dev.hookline.provider.github.GitHubProvider;
 import dev.hookline.provider.jira.JiraProvider;
+import dev.hookline.schema.DeletedRows;
 import dev.hookline.simulator.acme.AcmeHistory;
 import dev.hookline.simulator.organisation.Webhook;
 import dev.hookline.standalone.traffic.DeliverySpec;
@@ -109,6 +110,10 @@ public final class DemoWorkload implements Supplier<ScheduledDelivery> {
    * the job has caught up with Kafka.
    */
   public static List<Webhook> missing(ClickHouseClient analyst, Instant now) {
+    if (DeletedRows.read(analyst).concerns(Demo.ORG, "github")) {
+      throw HooklineException.error(
+          "the demo's events were deleted here, and would stay deleted; set HOOKLINE_HOME to an empty directory for the demo");
+    }
     Sql monorepoId = Sql.of(MONOREPO_ID).bind("org", Demo.ORG).bind("name", MONOREPO);
     String storedId = analyst.text(monorepoId, "TSV").strip();
     if (storedId.isEmpty()) {
