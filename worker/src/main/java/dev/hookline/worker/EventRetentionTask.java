@@ -1,5 +1,9 @@
 package dev.hookline.worker;
 
+import org.slf4j.LoggerFactory;
+import org.slf4j.Logger;
+import dev.hookline.clients.changes.FeedPosition;
+import java.util.function.Supplier;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
@@ -17,7 +21,10 @@ import java.util.List;
  * delete --before} would. The {@link ErasureTask} then deletes them.
  */
 final class EventRetentionTask implements PeriodicTask {
-  static final Duration INTERVAL = Duration.ofMinutes(10);
+  static final Duration INTERVAL = Duration.ofSeconds(30);
+
+  private static final Logger LOG = LoggerFactory.getLogger(EventRetentionTask.class);
+  private static final List<String> TABLES = List.of("events_by_hour", "rejected_events");
 
   /** A source stays known after its last event has gone. */
   private static final String SOURCES =
@@ -33,19 +40,33 @@ final class EventRetentionTask implements PeriodicTask {
   private final ClickHouseClient writer;
   private final ErasureService erasures;
   private final EventRetention retention;
+  private final Supplier<FeedPosition> feed;
   private final Clock clock;
+  private FeedPosition checked = FeedPosition.START;
+  private Instant checkedHour = Instant.EPOCH;
   private String warning = "";
 
   EventRetentionTask(
-      ClickHouseClient writer, ErasureService erasures, EventRetention retention, Clock clock) {
+      ClickHouseClient writer, ErasureService erasures, EventRetention retention, Supplier<FeedPosition> feed, Clock clock) {
     this.writer = writer;
     this.erasures = erasures;
     this.retention = retention;
+    this.feed = feed;
     this.clock = clock;
   }
 
   @Override
   public void runOnce() {
+    FeedPosition position = feed.get();
+    Instant hour = clock.instant().truncatedTo(ChronoUnit.HOURS);
+    if (position.hasChanged(checked, TABLES) || !hour.equals(checkedHour)) {
+      recordCutOffs();
+      checked = position;
+      checkedHour = hour;
+    }
+  }
+
+  private void recordCutOffs() {
     List<Source> sources = writer.list(Sql.of(SOURCES), Source.class);
     List<String> unknown =
         retention.bySource().keySet().stream()
@@ -71,6 +92,7 @@ final class EventRetentionTask implements PeriodicTask {
         if (unknown.stream().anyMatch(retention::isLonger)) {
           throw HooklineException.error("no event is deleted, because " + warning);
         }
+        LOG.info("deleting the events of {} in {} before {}", source.source(), source.org(), cutOff);
         erasures.deletions().cutOff(source.org(), source.source(), cutOff);
       }
     }

@@ -128,7 +128,7 @@ public final class Worker implements AutoCloseable {
           "event-retention",
           () ->
               new EventRetentionTask(
-                  config.requireWriter(), erasures(config), events, Clock.systemUTC()),
+                  config.requireWriter(), erasures(config), events, feed, Clock.systemUTC()),
           EventRetentionTask.INTERVAL);
     }
     if (database.isPresent()) {

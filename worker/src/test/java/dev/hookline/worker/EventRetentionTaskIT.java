@@ -3,6 +3,7 @@ package dev.hookline.worker;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.hookline.clients.changes.FeedPosition;
 import dev.hookline.maintenance.erasure.ErasureConfig;
 import dev.hookline.maintenance.erasure.ErasureService;
 import dev.hookline.outbox.OutboxConfig;
@@ -43,7 +44,7 @@ class EventRetentionTaskIT {
     EventRetention retention = EventRetention.of(Optional.of(Duration.ofDays(400)), bySource);
     try (ErasureService erasures =
         new ErasureService(database.writer(), ErasureConfig.NONE, OutboxConfig.NONE)) {
-      new EventRetentionTask(database.writer(), erasures, retention, Clock.systemUTC()).runOnce();
+      new EventRetentionTask(database.writer(), erasures, retention, () -> FeedPosition.read(database.writer()), Clock.systemUTC()).runOnce();
       erasures.sweepNew(step -> {});
     }
     return database

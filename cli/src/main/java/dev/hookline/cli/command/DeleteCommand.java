@@ -93,7 +93,8 @@ public final class DeleteCommand extends JsonCommand {
     try (ErasureService erasures = installation.erasures()) {
       DeletionService deletions = erasures.deletions();
       DeletionPreview preview;
-      try (Progress unused = terminal.progress("search")) {
+      try (Progress progress = terminal.progress("search")) {
+        progress.accept("the matching events");
         preview = deletions.preview(selection);
       }
       print(terminal, preview);
@@ -115,7 +116,7 @@ public final class DeleteCommand extends JsonCommand {
       }
       if (!preview.isEmpty()) {
         terminal.print("deleted " + Numbers.count(preview.total(), "event"));
-        terminal.print("Back up %s apart from ClickHouse.".formatted(directory));
+        terminal.print("Back up %s apart from ClickHouse, so that a restore cannot undo this.".formatted(directory));
         installation.wakeWorker();
         if (preview.draft().kind() == Deletion.Kind.ALL) {
           CliPlugin.all().forEach(plugin -> plugin.afterObjectsChanged(installation, terminal));
