@@ -1,10 +1,7 @@
 package dev.hookline.worker;
 
-import org.slf4j.LoggerFactory;
-import org.slf4j.Logger;
-import dev.hookline.clients.changes.FeedPosition;
-import java.util.function.Supplier;
 import dev.hookline.clients.HooklineException;
+import dev.hookline.clients.changes.FeedPosition;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.maintenance.erasure.ErasureService;
@@ -15,6 +12,9 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Records a cut-off for each source that has events from before its retention, as {@code hookline
@@ -47,7 +47,11 @@ final class EventRetentionTask implements PeriodicTask {
   private String warning = "";
 
   EventRetentionTask(
-      ClickHouseClient writer, ErasureService erasures, EventRetention retention, Supplier<FeedPosition> feed, Clock clock) {
+      ClickHouseClient writer,
+      ErasureService erasures,
+      EventRetention retention,
+      Supplier<FeedPosition> feed,
+      Clock clock) {
     this.writer = writer;
     this.erasures = erasures;
     this.retention = retention;
@@ -92,7 +96,8 @@ final class EventRetentionTask implements PeriodicTask {
         if (unknown.stream().anyMatch(retention::isLonger)) {
           throw HooklineException.error("no event is deleted, because " + warning);
         }
-        LOG.info("deleting the events of {} in {} before {}", source.source(), source.org(), cutOff);
+        LOG.info(
+            "deleting the events of {} in {} before {}", source.source(), source.org(), cutOff);
         erasures.deletions().cutOff(source.org(), source.source(), cutOff);
       }
     }

@@ -44,7 +44,13 @@ class EventRetentionTaskIT {
     EventRetention retention = EventRetention.of(Optional.of(Duration.ofDays(400)), bySource);
     try (ErasureService erasures =
         new ErasureService(database.writer(), ErasureConfig.NONE, OutboxConfig.NONE)) {
-      new EventRetentionTask(database.writer(), erasures, retention, () -> FeedPosition.read(database.writer()), Clock.systemUTC()).runOnce();
+      new EventRetentionTask(
+              database.writer(),
+              erasures,
+              retention,
+              () -> FeedPosition.read(database.writer()),
+              Clock.systemUTC())
+          .runOnce();
       erasures.sweepNew(step -> {});
     }
     return database

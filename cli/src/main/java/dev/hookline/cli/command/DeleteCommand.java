@@ -116,7 +116,9 @@ public final class DeleteCommand extends JsonCommand {
       }
       if (!preview.isEmpty()) {
         terminal.print("deleted " + Numbers.count(preview.total(), "event"));
-        terminal.print("Back up %s apart from ClickHouse, so that a restore cannot undo this.".formatted(directory));
+        terminal.print(
+            "Back up %s apart from ClickHouse, so that a restore cannot undo this."
+                .formatted(directory));
         installation.wakeWorker();
         if (preview.draft().kind() == Deletion.Kind.ALL) {
           CliPlugin.all().forEach(plugin -> plugin.afterObjectsChanged(installation, terminal));

@@ -149,24 +149,33 @@ final class DeletionSweep {
                 qualified("event_keys") + inMonths + isListed);
     // The hour of an event without a time can lie in any month.
     String inHours = months.contains(UNDATED) ? "true" : "toYYYYMM(%1$s) IN " + months;
-    String remaining = inHours.formatted("event_time") + " AND " + inBlocks + " AND NOT " + covered;
     begin("events_by_hour");
-    writer.text(EventHours.recount(remaining), "TSV");
-    Replicas.delete(
-        writer,
-        "events_by_hour",
-        "%s AND %s AND (%s) NOT IN (%s)"
-            .formatted(
-                inHours.formatted("hour"),
-                inBlocks,
-                EventHours.KEY,
-                EventHours.keys(qualified(EVENTS), remaining)));
+    recount(deleted, inHours, inBlocks);
+    DeletedRows now = DeletedRows.read(writer);
+    if (!Set.copyOf(deleted.deletions()).containsAll(now.deletions())) {
+      // The recount may have overwritten that of a newer deletion in the same block.
+      recount(now, inHours, deleted.inScope(Columns.EVENTS));
+    }
     delete(
         "event_keys",
         List.copyOf(months),
         isListed
             + " OR (payload_time, event_key) IN (SELECT payload_time, sipHash64(org, source, event_id) FROM %s)"
                 .formatted(events + deleted.byRule(Columns.EVENTS)));
+  }
+
+  /** Takes a format for the condition on a time, and a condition on both tables. */
+  private void recount(DeletedRows without, String inHours, String rows) {
+    String remaining =
+        "%s AND %s AND NOT %s"
+            .formatted(inHours.formatted("event_time"), rows, without.condition(Columns.EVENTS));
+    writer.text(EventHours.recount(remaining), "TSV");
+    String keys = EventHours.keys(qualified(EVENTS), remaining);
+    Replicas.delete(
+        writer,
+        "events_by_hour",
+        "%s AND %s AND (%s) NOT IN (%s)"
+            .formatted(inHours.formatted("hour"), rows, EventHours.KEY, keys));
   }
 
   private void deleteObjects() {
