@@ -92,6 +92,7 @@ public final class HooklineMain {
     line.getHelpSectionMap().put(SECTION_KEY_COMMAND_LIST, help -> listCommands(help, groups));
     line.setOut(new PrintWriter(context.out(), true, StandardCharsets.UTF_8));
     line.setErr(new PrintWriter(context.err(), true, StandardCharsets.UTF_8));
+    line.setExpandAtFiles(false); // an id or a login may start with @
     line.setParameterExceptionHandler(
         (failure, given) -> {
           context.terminal(false).log(describe(failure));

@@ -132,7 +132,9 @@ public final class DeleteCommand extends JsonCommand {
 
   private void print(Terminal terminal, DeletionPreview preview) {
     if (!preview.unknownIds().isEmpty()) {
-      terminal.print("No such event has these ids: " + String.join(", ", preview.unknownIds()));
+      terminal.print(
+          "No such event has these ids: %s. An id with spaces or other than ASCII characters is not stored, so select it with --where."
+              .formatted(String.join(", ", preview.unknownIds())));
     }
     if (preview.withoutPayload() > 0) {
       terminal.print(
