@@ -49,6 +49,7 @@ const REASONS = {
   interrupted: ["The body ended too early", "Check the network and any proxy."],
   busy: ["The gateway was busy or stopping", `${SEND_AGAIN} If this recurs, raise its “limits”.`],
   "not-confirmed": ["Kafka did not confirm", `Check Kafka with “hookline status”. ${SEND_AGAIN}`],
+  "hash-key": ["The hash key cannot be used", `“hookline status” has the cause. ${SEND_AGAIN}`],
   internal: ["Internal error", `“hookline logs gateway” has the cause. ${SEND_AGAIN}`],
 };
 

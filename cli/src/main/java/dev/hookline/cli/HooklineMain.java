@@ -11,6 +11,8 @@ import dev.hookline.config.NearestName;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
+import java.time.LocalDate;
+import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -25,6 +27,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.ScopeType;
+import picocli.CommandLine.TypeConversionException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
 /** The {@code hookline} command: runs a subcommand and maps its result to an exit code. */
@@ -92,6 +95,7 @@ public final class HooklineMain {
     line.getHelpSectionMap().put(SECTION_KEY_COMMAND_LIST, help -> listCommands(help, groups));
     line.setOut(new PrintWriter(context.out(), true, StandardCharsets.UTF_8));
     line.setErr(new PrintWriter(context.err(), true, StandardCharsets.UTF_8));
+    line.registerConverter(LocalDate.class, HooklineMain::parseDay);
     line.setExpandAtFiles(false); // an id or a login may start with @
     line.setParameterExceptionHandler(
         (failure, given) -> {
@@ -156,6 +160,14 @@ public final class HooklineMain {
     String name = unmatched.getUnmatched().get(0);
     String hint = NearestName.ofTypo(name, known).map("; did you mean %s?"::formatted).orElse("");
     return "command '" + name + "' is unknown" + hint;
+  }
+
+  private static LocalDate parseDay(String text) {
+    try {
+      return LocalDate.parse(text);
+    } catch (DateTimeParseException e) {
+      throw new TypeConversionException("'" + text + "' is not a day such as 2026-01-31");
+    }
   }
 
   private static int execute(ParseResult parsed) {

@@ -113,9 +113,8 @@ public record Releases(Path root) {
     NavigableMap<String, String> checksums = new TreeMap<>();
     for (String line : Files.readAllLines(release.resolve("migrations.sha256"))) {
       String[] fields = line.split("  ", 2);
-      Path file = Path.of(fields[1].replaceFirst("^libs/", "common/"));
-      // Until 0.6.0, common/ and delivery-metrics/ had a further level of modules, and until
-      // 0.2.0 common/ was called libs/.
+      // The outbox used to be in libs/ or common/, and delivery-metrics/ had a level of modules.
+      Path file = Path.of(fields[1].replaceFirst("^(libs|common)/", "outbox/"));
       if (file.startsWith(Path.of(directory).getName(0))) {
         checksums.put(file.getFileName().toString(), fields[0]);
       }
