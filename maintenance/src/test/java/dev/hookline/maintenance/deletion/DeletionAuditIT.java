@@ -34,6 +34,11 @@ class DeletionAuditIT extends AuditedLog {
 
   @Test
   void anOrganisationGoesWithItsObjectsAndRejects() throws InterruptedException {
+    run("ALTER TABLE rejected_events DELETE WHERE event_id = 'odd' SETTINGS mutations_sync = 2");
+    run(
+        """
+        INSERT INTO rejected_events (topic, kafka_partition, kafka_offset, reason, org, source, event_id, received_at)
+        VALUES ('webhook-events', 1, 0, 'unreadable_payload', 'acme', 'github', 'odd', '2024-05-01 12:00:00')""");
     DeletionService deletions = service();
     Selection single =
         new Selection(
