@@ -2,6 +2,7 @@ package dev.hookline.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.hookline.clients.ControlCharacters;
+import java.io.Console;
 import java.io.PrintStream;
 import java.util.List;
 
@@ -105,6 +106,15 @@ public final class Terminal {
    */
   public Progress interactiveProgress(String operation) {
     return new Progress(operation, this, /* logsLines= */ false);
+  }
+
+  /** Asks a question on the console, and returns the given answer if there is no console. */
+  @SuppressWarnings("SystemConsoleNull") // Java 17 has no Console.isTerminal()
+  public boolean confirm(String question, boolean withoutConsole) {
+    Console console = System.console();
+    return console == null
+        ? withoutConsole
+        : "y".equalsIgnoreCase(console.readLine("%s [y/N] ", question));
   }
 
   boolean isInteractive() {

@@ -17,10 +17,14 @@ final class ErasureTask implements PeriodicTask {
    */
   static final Duration INTERVAL = Duration.ofMinutes(1);
 
+  /** How often in a row the work is left to a command, which may hang. */
+  private static final int MAX_SKIPPED_RUNS = 10;
+
   private static final Logger LOG = LoggerFactory.getLogger(ErasureTask.class);
 
   private final ErasureService erasures;
   private final Supplier<FeedPosition> feed;
+  private int skippedRuns;
 
   ErasureTask(ErasureService erasures, Supplier<FeedPosition> feed) {
     this.erasures = erasures;
@@ -29,6 +33,10 @@ final class ErasureTask implements PeriodicTask {
 
   @Override
   public void runOnce() {
+    if (erasures.directory().isSweptByCommand() && skippedRuns++ < MAX_SKIPPED_RUNS) {
+      return;
+    }
+    skippedRuns = 0;
     try {
       erasures.sweepIfChanged(feed.get());
     } finally {

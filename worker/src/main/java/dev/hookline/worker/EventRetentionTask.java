@@ -10,7 +10,6 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.Collections;
 import java.util.List;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -81,16 +80,9 @@ final class EventRetentionTask implements PeriodicTask {
             ? ""
             : "eventRetentionBySource names %s, but no such source has events; correct or remove it"
                 .formatted(String.join(", ", unknown));
-    // The earlier of two clocks, so that one wrong clock deletes nothing early.
-    Instant serverTime = writer.one(Sql.of("SELECT now64(3)"), Instant.class);
-    Instant now = Collections.min(List.of(clock.instant(), serverTime));
+    RetentionClock now = RetentionClock.read(writer, clock);
     for (Source source : sources) {
-      // Whole days, because a mutation rewrites each part that it changes.
-      Instant cutOff =
-          retention
-              .of(source.source())
-              .map(time -> now.minus(time).truncatedTo(ChronoUnit.DAYS))
-              .orElse(Instant.MIN);
+      Instant cutOff = retention.of(source.source()).map(now::cutOff).orElse(Instant.MIN);
       if (source.first().isBefore(cutOff)) {
         // With a misspelled name, the general retention would delete what should be kept.
         if (unknown.stream().anyMatch(retention::isLonger)) {

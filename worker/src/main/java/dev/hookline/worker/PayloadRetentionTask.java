@@ -11,9 +11,6 @@ import dev.hookline.task.PeriodicTask;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
-import java.util.Collections;
-import java.util.List;
 
 /**
  * Deletes the payloads that were received before the retention. The same mutation sets {@code
@@ -46,11 +43,7 @@ final class PayloadRetentionTask implements PeriodicTask {
 
   @Override
   public void runOnce() {
-    // The earlier of two clocks, so that one wrong clock deletes nothing early.
-    Instant serverTime = writer.one(Sql.of("SELECT now64(3)"), Instant.class);
-    Instant now = Collections.min(List.of(clock.instant(), serverTime));
-    // Whole days, because a mutation rewrites all payloads of each part that it changes.
-    Instant cutoff = now.minus(retention).truncatedTo(ChronoUnit.DAYS);
+    Instant cutoff = RetentionClock.read(writer, clock).cutOff(retention);
     Sql rejects = expired(REJECT_TIME, cutoff);
     if (has("rejected_events", rejects)) {
       deletePayloads("rejected_events", rejects);

@@ -8,14 +8,12 @@ import dev.hookline.cli.Progress;
 import dev.hookline.cli.Terminal;
 import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.ExitCode;
-import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.Numbers;
 import dev.hookline.maintenance.deletion.DeletionPreview;
 import dev.hookline.maintenance.deletion.DeletionService;
 import dev.hookline.maintenance.deletion.Selection;
 import dev.hookline.maintenance.erasure.ErasureService;
 import dev.hookline.schema.Deletion;
-import java.io.Console;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -74,14 +72,6 @@ public final class DeleteCommand extends JsonCommand {
   public Integer call() {
     Terminal terminal = terminal();
     Installation installation = loadInstallation();
-    Path directory =
-        installation
-            .erasure()
-            .directory()
-            .orElseThrow(
-                () ->
-                    HooklineException.error(
-                        "the installation file has no erasure.directory, so a restored backup would forget this deletion: set it; see docs/operate/personal-data.md"));
     Selection selection =
         new Selection(
             org,
@@ -91,6 +81,7 @@ public final class DeleteCommand extends JsonCommand {
             Optional.ofNullable(before),
             Optional.ofNullable(where));
     try (ErasureService erasures = installation.erasures()) {
+      Path directory = erasures.directory().require();
       DeletionService deletions = erasures.deletions();
       DeletionPreview preview;
       try (Progress progress = terminal.progress("search")) {
@@ -99,7 +90,8 @@ public final class DeleteCommand extends JsonCommand {
       }
       print(terminal, preview);
       if (!preview.isEmpty()) {
-        if (!yes && !confirm()) {
+        if (!yes
+            && !terminal.confirm("This cannot be undone. Delete?", /* withoutConsole= */ false)) {
           deletions.discard(preview);
           terminal.print("nothing is deleted; to delete, add --yes");
           terminal.result(toJson(preview).put("deleted", false));
@@ -110,7 +102,7 @@ public final class DeleteCommand extends JsonCommand {
       // Also without a match, because an earlier run may have been killed after the events had
       // gone.
       try (Progress progress = terminal.progress("delete")) {
-        deletions.sweep(progress);
+        erasures.directory().sweepAsCommand(() -> deletions.sweep(progress));
       } finally {
         erasures.warnings().forEach(terminal::log);
       }
@@ -218,12 +210,5 @@ public final class DeleteCommand extends JsonCommand {
 
   private static LocalDate day(Instant time) {
     return LocalDate.ofInstant(time, ZoneOffset.UTC);
-  }
-
-  @SuppressWarnings("SystemConsoleNull") // Java 17 has no Console.isTerminal()
-  private static boolean confirm() {
-    Console console = System.console();
-    return console != null
-        && "y".equalsIgnoreCase(console.readLine("This cannot be undone. Delete? [y/N] "));
   }
 }

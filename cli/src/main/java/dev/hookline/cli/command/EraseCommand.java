@@ -13,8 +13,8 @@ import dev.hookline.maintenance.erasure.ErasureService;
 import dev.hookline.maintenance.erasure.PersonSearch;
 import dev.hookline.maintenance.erasure.RemainingNameCollector;
 import dev.hookline.maintenance.erasure.Term;
-import java.io.Console;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -98,22 +98,22 @@ public final class EraseCommand extends JsonCommand {
       }
       printPreview(terminal, person, terms.size() > person.terms().size(), preview);
       preview.tables().forEach(terminal::print);
-      if (!yes && !confirm()) {
+      if (!yes && !terminal.confirm("This cannot be undone. Erase?", /* withoutConsole= */ false)) {
         terminal.print("nothing is erased; to erase, add --yes");
         terminal.result(toJson(person, preview, preview.rows()).put("erased", false));
         return ExitCode.CHECK_FAILED;
       }
       erasures.add(terms);
-      Map<String, Long> rows;
+      Map<String, Long> rows = new LinkedHashMap<>();
       try (Progress progress = terminal.progress("erase")) {
-        rows = erasures.sweep(progress);
+        erasures.directory().sweepAsCommand(() -> rows.putAll(erasures.sweep(progress)));
       } finally {
         erasures.warnings().forEach(terminal::log);
       }
       terminal.print("erased" + (rows.isEmpty() ? "" : " in " + describe(rows)));
       terminal.print(
           "Kafka keeps its records until they expire, and older backups until you delete them. Back up %s apart from ClickHouse."
-              .formatted(installation.erasure().directory().orElseThrow()));
+              .formatted(erasures.directory().require()));
       CliPlugin.all().forEach(plugin -> plugin.afterObjectsChanged(installation, terminal));
       terminal.result(toJson(person, preview, rows).put("erased", true));
       return ExitCode.OK;
@@ -183,13 +183,6 @@ public final class EraseCommand extends JsonCommand {
     ObjectNode counts = result.putObject("rows");
     rows.forEach((table, count) -> counts.put(table, count));
     return result;
-  }
-
-  @SuppressWarnings("SystemConsoleNull") // Java 17 has no Console.isTerminal()
-  private static boolean confirm() {
-    Console console = System.console();
-    return console != null
-        && "y".equalsIgnoreCase(console.readLine("This cannot be undone. Erase? [y/N] "));
   }
 
   private static String describe(Term term) {

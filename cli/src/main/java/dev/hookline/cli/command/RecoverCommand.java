@@ -26,7 +26,6 @@ import dev.hookline.maintenance.recovery.Recovery;
 import dev.hookline.maintenance.recovery.RecoveryResult;
 import dev.hookline.maintenance.recovery.Truncation;
 import dev.hookline.status.StoredLosses;
-import java.io.Console;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -162,7 +161,6 @@ public final class RecoverCommand extends JsonCommand {
         : ExitCode.OK;
   }
 
-  @SuppressWarnings("SystemConsoleNull") // Java 17 has no Console.isTerminal()
   private void confirm(Terminal terminal, Optional<Backup> backup) {
     terminal.print(
         "This stops the job, "
@@ -171,8 +169,7 @@ public final class RecoverCommand extends JsonCommand {
                 .orElse("")
             + "discards the job's state, and reads Kafka again. Numbers are incomplete meanwhile."
             + (acceptsLoss ? " What is still missing afterwards is accepted as lost." : ""));
-    Console console = System.console();
-    if (!yes && console != null && !"y".equalsIgnoreCase(console.readLine("Continue? [y/N] "))) {
+    if (!yes && !terminal.confirm("Continue?", /* withoutConsole= */ true)) {
       throw HooklineException.error("cancelled");
     }
   }

@@ -7,6 +7,7 @@ import dev.hookline.clients.clickhouse.ClickHouseException;
 import dev.hookline.clients.clickhouse.MutationRunner;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.config.NearestName;
+import dev.hookline.maintenance.ErasureDirectory;
 import dev.hookline.maintenance.table.RefreshJournal;
 import dev.hookline.provider.custom.CustomSources;
 import dev.hookline.provider.standardwebhooks.StandardWebhooksProvider;
@@ -46,7 +47,7 @@ public final class DeletionService {
   public DeletionService(
       ClickHouseClient writer, Optional<Path> directory, TableErasure userTables) {
     this.writer = writer.withTimeout(MutationRunner.TIMEOUT);
-    this.store = new DeletionStore(this.writer, directory);
+    this.store = new DeletionStore(this.writer, new ErasureDirectory(directory));
     this.lister = new DeletionLister(this.writer, store);
     this.userTables = userTables;
   }

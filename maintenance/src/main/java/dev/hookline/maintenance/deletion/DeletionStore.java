@@ -8,6 +8,7 @@ import dev.hookline.clients.clickhouse.Literals;
 import dev.hookline.clients.clickhouse.MutationRunner;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.config.DurableFile;
+import dev.hookline.maintenance.ErasureDirectory;
 import dev.hookline.schema.DeletedRows;
 import dev.hookline.schema.Deletion;
 import java.io.BufferedReader;
@@ -15,9 +16,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.SequenceInputStream;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -32,21 +31,21 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Keeps each deletion in ClickHouse, and in a file that the restore of a backup cannot roll back. A
- * record never changes, so the union of both copies is correct. A file has the record in its first
- * line, and then its rows of {@code deleted_events}.
+ * Keeps each deletion in ClickHouse, and as a file in the directory. A file has the record in its
+ * first line, and then its rows of {@code deleted_events}.
  */
 final class DeletionStore {
+  private static final String FOLDER = "deletions";
   private static final int ROWS_PER_INSERT = 500_000;
 
   private record Listed(UUID deletion, long events, boolean isOld) {}
 
   private final ClickHouseClient writer;
-  private final Optional<Path> directory;
+  private final ErasureDirectory directory;
 
-  DeletionStore(ClickHouseClient writer, Optional<Path> erasures) {
+  DeletionStore(ClickHouseClient writer, ErasureDirectory directory) {
     this.writer = writer;
-    this.directory = erasures.map(path -> path.resolve("deletions"));
+    this.directory = directory;
   }
 
   /**
@@ -82,18 +81,16 @@ final class DeletionStore {
 
   /** Returns the ids of the records in the directory. */
   Set<UUID> files() {
-    // An unreadable directory must fail, not look empty.
-    if (directory.isEmpty() || Files.notExists(directory.get())) {
-      return Set.of();
-    }
-    try (Stream<Path> files = Files.list(directory.get())) {
+    return directory.read(FOLDER, DeletionStore::idsIn).orElse(Set.of());
+  }
+
+  private static Set<UUID> idsIn(Path folder) throws IOException {
+    try (Stream<Path> files = Files.list(folder)) {
       return files
           .map(file -> file.getFileName().toString())
           .filter(name -> name.matches("[0-9a-f-]{36}[.]tsv"))
           .map(name -> UUID.fromString(name.substring(0, 36)))
           .collect(Collectors.toSet());
-    } catch (IOException e) {
-      throw failure("read", e);
     }
   }
 
@@ -127,7 +124,7 @@ final class DeletionStore {
         list -> lists.put(list.deletion(), list));
     for (Deletion deletion : recorded.deletions()) {
       Listed list = lists.remove(deletion.id());
-      if ((list == null ? 0 : list.events()) < deletion.events() && directory.isPresent()) {
+      if ((list == null ? 0 : list.events()) < deletion.events()) {
         load(deletion.id());
       }
     }
@@ -138,13 +135,7 @@ final class DeletionStore {
     if (ids.isEmpty()) {
       return;
     }
-    try {
-      for (UUID id : directory.isPresent() ? ids : List.<UUID>of()) {
-        Files.deleteIfExists(file(id));
-      }
-    } catch (IOException e) {
-      throw failure("remove", e);
-    }
+    ids.forEach(id -> directory.write(file(id), Files::deleteIfExists));
     new MutationRunner(writer, "deletions").delete(isIn("id", ids));
   }
 
@@ -166,9 +157,6 @@ final class DeletionStore {
   }
 
   private void write(Deletion deletion) {
-    if (directory.isEmpty()) {
-      return;
-    }
     String head =
         "%s\t%s\t%s\t%s\t%d\t%s\n"
             .formatted(
@@ -179,18 +167,24 @@ final class DeletionStore {
                 deletion.events(),
                 deletion.neededUntil());
     Sql rows = Sql.of("SELECT identity, event_key FROM deleted_events WHERE deletion = {id:UUID}");
-    try (InputStream events = writer.run(rows.bind("id", deletion.id()), "TSV")) {
-      DurableFile.write(
-          file(deletion.id()),
-          new SequenceInputStream(new ByteArrayInputStream(head.getBytes(UTF_8)), events));
-    } catch (IOException e) {
-      throw failure("write", e);
-    }
+    directory.write(
+        file(deletion.id()),
+        file -> {
+          try (InputStream events = writer.run(rows.bind("id", deletion.id()), "TSV")) {
+            DurableFile.write(
+                file,
+                new SequenceInputStream(new ByteArrayInputStream(head.getBytes(UTF_8)), events));
+          }
+        });
   }
 
   /** Copies a file to ClickHouse. Returns empty if another process has just dropped it. */
   private Optional<Deletion> load(UUID id) {
-    try (BufferedReader lines = Files.newBufferedReader(file(id))) {
+    return directory.read(file(id), file -> load(id, file));
+  }
+
+  private Deletion load(UUID id, Path file) throws IOException {
+    try (BufferedReader lines = Files.newBufferedReader(file)) {
       String[] head = String.valueOf(lines.readLine()).split("\t", -1);
       Deletion deletion =
           new Deletion(
@@ -211,29 +205,18 @@ final class DeletionStore {
         writer.insert("deleted_events", "TSV", rows.getBytes(UTF_8));
       }
       insert(deletion);
-      return Optional.of(deletion);
-    } catch (NoSuchFileException e) {
-      return Optional.empty();
-    } catch (IOException | UncheckedIOException e) {
-      throw failure("read", e);
+      return deletion;
     } catch (IllegalArgumentException | IndexOutOfBoundsException | DateTimeException e) {
       throw HooklineException.error(
-          file(id) + " is damaged; replace it with your copy of erasure.directory", e);
+          file + " is damaged; replace it with your copy of erasure.directory", e);
     }
   }
 
-  private Path file(UUID id) {
-    return directory.orElseThrow().resolve(id + ".tsv");
+  private static String file(UUID id) {
+    return FOLDER + "/" + id + ".tsv";
   }
 
   private static Sql isIn(String column, List<UUID> ids) {
     return Sql.of(column + " IN {ids:Array(UUID)}").bind("ids", ids);
-  }
-
-  private HooklineException failure(String verb, Exception cause) {
-    return HooklineException.error(
-        "cannot %s the deletions in %s (%s): check erasure.directory and its owner"
-            .formatted(verb, directory.orElseThrow(), cause),
-        cause);
   }
 }

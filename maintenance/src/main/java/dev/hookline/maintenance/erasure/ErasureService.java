@@ -8,6 +8,7 @@ import dev.hookline.clients.changes.FeedPosition;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.contract.ContentHash;
+import dev.hookline.maintenance.ErasureDirectory;
 import dev.hookline.maintenance.deletion.DeletionService;
 import dev.hookline.maintenance.table.MergeTreeTable;
 import dev.hookline.maintenance.table.StagingTables;
@@ -91,6 +92,7 @@ public final class ErasureService implements AutoCloseable {
   private static final String RULES_VERSION = "4";
 
   private final ClickHouseClient writer;
+  private final ErasureDirectory directory;
   private final ErasureStore store;
   private final TableErasure userTables;
   private final DeletionService deletions;
@@ -112,6 +114,7 @@ public final class ErasureService implements AutoCloseable {
   /** Creates a service that erases in ClickHouse, and in the outbox if one is configured. */
   public ErasureService(ClickHouseClient writer, ErasureConfig config, OutboxConfig outbox) {
     this.writer = writer;
+    this.directory = new ErasureDirectory(config.directory());
     this.store = new ErasureStore(writer, config);
     this.userTables = new TableErasure(writer, warnings::add);
     this.deletions = new DeletionService(writer, config.directory(), userTables);
@@ -121,6 +124,10 @@ public final class ErasureService implements AutoCloseable {
   /** Returns the deletions, which share the erasures' directory and their sweeps. */
   public DeletionService deletions() {
     return deletions;
+  }
+
+  public ErasureDirectory directory() {
+    return directory;
   }
 
   /** Returns whether nothing was ever erased or deleted. */
@@ -232,7 +239,7 @@ public final class ErasureService implements AutoCloseable {
 
   /** Records the terms as erased, permanently. Every later sweep replaces them, in any process. */
   public void add(List<Term> terms) {
-    store.requireDirectory();
+    directory.require();
     ErasureKey key = store.key(store.synchronize(List.of()));
     store.synchronize(terms.stream().map(key::erasureOf).toList());
   }

@@ -6,14 +6,13 @@ import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.config.DurableFile;
 import dev.hookline.config.Secret;
+import dev.hookline.maintenance.ErasureDirectory;
 import java.io.IOException;
-import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.util.Collection;
 import java.util.HashSet;
@@ -23,32 +22,20 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * Stores the list of erasures in two places: in ClickHouse, where all processes can read it, and in
- * a file, which the restore of a backup cannot roll back. Erasures are only ever added, so the
- * union of both copies is correct.
- */
+/** Keeps the erasures in ClickHouse, where all processes read them, and in the directory. */
 final class ErasureStore {
 
   private static final String KEY_FILE = "key";
   private static final String LIST_FILE = "erasures.tsv";
 
   private final ClickHouseClient writer;
-  private final Optional<Path> directory;
+  private final ErasureDirectory directory;
   private final Optional<Secret> givenKey;
 
   ErasureStore(ClickHouseClient writer, ErasureConfig config) {
     this.writer = writer;
-    this.directory = config.directory();
+    this.directory = new ErasureDirectory(config.directory());
     this.givenKey = config.key();
-  }
-
-  void requireDirectory() {
-    if (directory.isEmpty()) {
-      throw HooklineException.error(
-          "the installation file has no erasure.directory, so a restored backup would forget this"
-              + " erasure: set it; see docs/operate/personal-data.md");
-    }
   }
 
   Set<Erasure> readFile() {
@@ -74,9 +61,9 @@ final class ErasureStore {
     }
     // Validates the key before any copy, so that erasures of two keys are never mixed.
     key(erasures);
-    if (directory.isPresent() && !inFile.containsAll(erasures)) {
+    if (!inFile.containsAll(erasures)) {
       // The leading line break ends any partial line that a killed process has left.
-      write(LIST_FILE, "\n" + lines(erasures, inFile));
+      directory.write(LIST_FILE, file -> append(file, "\n" + lines(erasures, inFile)));
     }
     if (!inTable.containsAll(erasures)) {
       writer.insert("erasures", "TabSeparated", lines(erasures, inTable).getBytes(UTF_8));
@@ -89,8 +76,8 @@ final class ErasureStore {
    * available. Before the first erasure, it generates a key in the configured directory.
    */
   ErasureKey key(Set<Erasure> erasures) {
-    if (erasures.isEmpty() && secret().isEmpty() && directory.isPresent()) {
-      createKey(directory.get());
+    if (erasures.isEmpty() && secret().isEmpty()) {
+      directory.write(KEY_FILE, ErasureStore::createKey);
     }
     Optional<ErasureKey> key = secret().map(ErasureKey::new);
     String advice =
@@ -99,7 +86,7 @@ final class ErasureStore {
     if (key.isEmpty()) {
       throw HooklineException.error(
           "the key of the erasures is missing"
-              + directory.map(path -> " in " + path).orElse("")
+              + directory.path().map(path -> " in " + path).orElse("")
               + ": "
               + advice);
     }
@@ -131,64 +118,33 @@ final class ErasureStore {
   }
 
   /** Creates the key file as a hard link, which is atomic and never replaces an existing key. */
-  private void createKey(Path folder) {
+  private static void createKey(Path key) throws IOException {
     byte[] random = new byte[32];
     new SecureRandom().nextBytes(random);
-    String draft = KEY_FILE + "." + ProcessHandle.current().pid() + "." + System.nanoTime();
-    write(draft, HexFormat.of().formatHex(random) + "\n");
+    Path draft =
+        key.resolveSibling(
+            KEY_FILE + "." + ProcessHandle.current().pid() + "." + System.nanoTime());
+    append(draft, HexFormat.of().formatHex(random) + "\n");
     try {
-      try {
-        Files.createLink(folder.resolve(KEY_FILE), folder.resolve(draft));
-      } finally {
-        Files.delete(folder.resolve(draft));
-      }
-      DurableFile.sync(folder);
+      Files.createLink(key, draft);
     } catch (FileAlreadyExistsException e) {
       // Another process was first, and its key applies.
-    } catch (IOException e) {
-      throw failure("write", e);
+    } finally {
+      Files.delete(draft);
     }
+    DurableFile.sync(key.resolveSibling("."));
   }
 
   private Optional<String> read(String name) {
-    // An unreadable directory must fail, not look empty.
-    Optional<Path> file =
-        directory.map(path -> path.resolve(name)).filter(f -> !Files.notExists(f));
-    try {
-      return file.isPresent() ? Optional.of(Files.readString(file.get())) : Optional.empty();
-    } catch (IOException e) {
-      throw failure("read", e);
-    }
+    return directory.read(name, Files::readString);
   }
 
-  /** Appends to a file that only its owner can read, and returns once the text is on disk. */
-  private void write(String name, String text) {
-    Path folder = directory.orElseThrow();
-    try {
-      Files.createDirectories(
-          folder,
-          PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-      try (FileChannel file =
-          FileChannel.open(
-              folder.resolve(name),
-              Set.of(StandardOpenOption.CREATE, StandardOpenOption.APPEND),
-              PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")))) {
-        ByteBuffer bytes = ByteBuffer.wrap(text.getBytes(UTF_8));
-        while (bytes.hasRemaining()) {
-          file.write(bytes);
-        }
-        file.force(true);
-      }
-      DurableFile.sync(folder);
-    } catch (IOException e) {
-      throw failure("write", e);
+  /** Returns once the text is on disk. */
+  private static void append(Path path, String text) throws IOException {
+    try (FileChannel file = ErasureDirectory.openToAppend(path)) {
+      Channels.newOutputStream(file).write(text.getBytes(UTF_8));
+      file.force(true);
     }
-  }
-
-  private HooklineException failure(String verb, IOException cause) {
-    return HooklineException.error(
-        "cannot %s the erasures in %s (%s): check erasure.directory and its owner"
-            .formatted(verb, directory.orElseThrow(), cause),
-        cause);
+    DurableFile.sync(path.resolveSibling("."));
   }
 }
