@@ -3,6 +3,8 @@ package dev.hookline.factstore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.contract.EventIdentity;
+import dev.hookline.maintenance.deletion.DeletionService;
+import dev.hookline.maintenance.deletion.Selection;
 import dev.hookline.model.Account;
 import dev.hookline.model.DeploymentReport;
 import dev.hookline.model.FluxReportIds;
@@ -15,9 +17,11 @@ import dev.hookline.model.Tag;
 import dev.hookline.model.WorkflowRun;
 import dev.hookline.provider.Bodies;
 import dev.hookline.schema.EventLoader;
+import dev.hookline.tables.TableErasure;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class FactStoreIT extends FactStoreFixture {
@@ -245,6 +249,22 @@ class FactStoreIT extends FactStoreFixture {
     insert(issue(3, 9, "third"));
     store.update();
     assertThat(run(TITLES)).containsExactly("third");
+  }
+
+  @Test
+  void aDeletedOrganisationLeavesNoFactsAndNoProgress() {
+    DeletionService deletions =
+        new DeletionService(writer, Optional.empty(), new TableErasure(writer, line -> {}));
+    run("INSERT INTO events_by_hour (org, source) VALUES ('acme', 'github')");
+    deletions.delete(deletions.preview(Selection.of("acme")));
+
+    deletions.sweep(step -> store.update());
+    store.update();
+    deletions.sweep(step -> {});
+    store.update();
+
+    assertThat(run(TITLES)).isEmpty();
+    assertThat(run("SELECT org FROM fact_progress WHERE org != ''")).isEmpty();
   }
 
   @Test

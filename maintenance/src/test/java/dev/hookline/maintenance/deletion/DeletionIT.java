@@ -18,6 +18,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -166,6 +167,33 @@ class DeletionIT {
         .sweep(step -> {});
 
     assertThat(totals()).isEqualTo("3 3 3 21001 21001");
+  }
+
+  @Test
+  void aDeletedEventIsNoMissedDelivery() {
+    shop.run(
+        "INSERT INTO missed_deliveries SELECT 'acme', 'custom-shop', '7', arrayJoin(['test', 'lost']), 'found', now()");
+
+    delete(where("event_id = 'test'"));
+
+    assertThat(shop.run("SELECT event_id FROM v_missed_deliveries WHERE NOT arrived"))
+        .containsExactly("lost");
+  }
+
+  @Test
+  void aSweepThatIsOvertakenByAnotherInTheSameBlockCountsNoDeletedEvent() {
+    DeletionService first = service();
+    first.delete(first.preview(where("event_id = 'test'")));
+    AtomicBoolean isOvertaken = new AtomicBoolean();
+
+    first.sweep(
+        step -> {
+          if (step.contains("events_by_hour") && !isOvertaken.getAndSet(true)) {
+            delete(where("event_id = 'a'"));
+          }
+        });
+
+    assertThat(totals()).isEqualTo("2 2 2 21000 21000");
   }
 
   @Test

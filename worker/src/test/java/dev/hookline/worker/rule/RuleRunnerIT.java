@@ -4,11 +4,15 @@ import static dev.hookline.outbox.TestOutbox.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.hookline.maintenance.deletion.DeletionService;
+import dev.hookline.maintenance.deletion.Selection;
+import dev.hookline.tables.TableErasure;
 import dev.hookline.testsupport.proxy.ClickHouseProxy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -56,6 +60,28 @@ class RuleRunnerIT extends RuleFixture {
       }
     }
     assertThat(table.rows("destination")).containsExactly("archive", "archive");
+  }
+
+  @Test
+  void aDeletedEventThatReturnsForAWhileIsNotReportedAgain() throws Exception {
+    rule("mine", VALID.replace("'c'", "event_id") + "FROM v_events WHERE org = {org:String}");
+    String event =
+        "INSERT INTO normalized_events (org, source, event_id, received_at) SELECT '%s', 'custom-shop', 'a', now() - 1"
+            .formatted(org);
+    DeletionService deletions =
+        new DeletionService(
+            database.writer(), Optional.empty(), new TableErasure(database.writer(), line -> {}));
+    try (RuleRunner runner = runner("json")) {
+      database.run(event);
+      runner.runOnce();
+      deletions.delete(deletions.preview(Selection.of(org)));
+      deletions.sweep(step -> {});
+      runner.runOnce();
+      database.run(event);
+      runner.runOnce();
+    }
+    assertThat(run("json")).isEmpty();
+    assertThat(table.rows("rule")).containsExactly("mine");
   }
 
   @Test
