@@ -31,6 +31,23 @@ const REASONS = {
     "No event id or type",
     "The response names the missing header or field. For a custom source, correct “id” and “type”.",
   ],
+  "invalid-id": [
+    "Invalid event id or type",
+    "An id must be 1 to 255 printable ASCII characters without spaces, and so must the type, " +
+      "except that a custom source's may be any text of that length. The response names the header or field.",
+  ],
+  "element-id": [
+    "No usable id in a batch",
+    "A source with “redact” or “hash” needs an id without spaces in each element. Send one, or correct “id” or “each”.",
+  ],
+  ambiguous: [
+    "The signed text is ambiguous",
+    "Another delivery could have the same signature. See docs/connect/custom-sources.md#ambiguous-signed-texts.",
+  ],
+  "wrong-source": [
+    "The URL of another source",
+    "Gitea or Forgejo sends to GitHub's URL. Run “hookline connect gitea”, and use the URL that it prints.",
+  ],
   "malformed-body": ["The body is not a JSON object", "Send one JSON object in each request."],
   "invalid-report": ["The report is invalid", "Correct the field that the response names."],
   "media-type": [

@@ -30,12 +30,11 @@ public sealed interface Identification {
   static Identification byContent(
       Delivery delivery, String header, String typeField, Optional<String> type) {
     if (!LabelValidator.isLabel(type.orElse(null))) {
-      return new Unidentified(
-          LabelValidator.errorMessage("the body's field " + typeField, type.isEmpty()));
+      return Unidentified.ofLabel("the body's field " + typeField, type.isEmpty());
     }
     Optional<String> id = delivery.headers().first(header);
     if (id.isPresent() && !LabelValidator.isLabel(id.get())) {
-      return new Unidentified(LabelValidator.errorMessage("header " + header, false));
+      return Unidentified.ofLabel("header " + header, false);
     }
     String deliveryId = id.orElse("");
     String eventId = contentId(deliveryId, type.get(), delivery.body());
@@ -92,5 +91,19 @@ public sealed interface Identification {
    *
    * @param detail an error for the sender
    */
-  record Unidentified(String detail) implements Identification {}
+  record Unidentified(Cause cause, String detail) implements Identification {
+    /** What is wrong with the delivery. */
+    public enum Cause {
+      MISSING,
+      INVALID,
+      /** Another delivery could have the same signed text. */
+      AMBIGUOUS
+    }
+
+    /** Creates the error for the header or field that should hold the id or the type. */
+    public static Unidentified ofLabel(String name, boolean missing) {
+      return new Unidentified(
+          missing ? Cause.MISSING : Cause.INVALID, LabelValidator.errorMessage(name, missing));
+    }
+  }
 }

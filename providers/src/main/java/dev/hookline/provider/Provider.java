@@ -118,7 +118,8 @@ public interface Provider {
           delivery,
           FieldReader.parse(contentType, delivery.body(), gatewayFields(delivery.headers())));
     } catch (MalformedBodyException e) {
-      return new Identification.Unidentified(e.getMessage());
+      return new Identification.Unidentified(
+          Identification.Unidentified.Cause.INVALID, e.getMessage());
     }
   }
 

@@ -77,7 +77,7 @@ public final class Authenticator {
     Optional<Provider> provider = organisations.provider(org, source);
     if (source.equals(GitHubProvider.NAME) && headers.first(GiteaProvider.EVENT).isPresent()) {
       throw new EarlyResponse(
-          Problem.UNIDENTIFIED,
+          Problem.WRONG_SOURCE,
           "this delivery is from Gitea or Forgejo; run 'hookline connect gitea', and send to /webhooks/gitea/"
               + (EventIdentity.isOrg(org) ? org : "{organisation}"));
     }

@@ -131,7 +131,13 @@ public final class DeliveryParser {
     }
     Identification result = provider.identify(delivery, body);
     if (result instanceof Identification.Unidentified unidentified) {
-      throw new EarlyResponse(Problem.UNIDENTIFIED, unidentified.detail());
+      Problem problem =
+          switch (unidentified.cause()) {
+            case MISSING -> Problem.UNIDENTIFIED;
+            case INVALID -> Problem.INVALID_ID;
+            case AMBIGUOUS -> Problem.AMBIGUOUS;
+          };
+      throw new EarlyResponse(problem, unidentified.detail());
     }
     if (result instanceof Identification.Handshake handshake) {
       throw new EarlyResponse(WebhookResponse.handshake(handshake.field(), handshake.value()));
@@ -246,7 +252,7 @@ public final class DeliveryParser {
         && !provider.description().hiddenPaths().isEmpty()) {
       // A hash could not tell redacted events apart.
       throw new EarlyResponse(
-          Problem.UNIDENTIFIED,
+          Problem.ELEMENT_ID,
           ("element %d of the batch has no usable id in %s, which '%s' needs; nothing is stored."
                   + " Send an id, or correct 'id' or 'each' in the description")
               .formatted(

@@ -7,6 +7,10 @@ package dev.hookline.gateway.respond;
 public enum Problem {
   MALFORMED_BODY(400, "malformed-body", "The body cannot be read"),
   UNIDENTIFIED(400, "unidentified", "The delivery does not identify its event"),
+  INVALID_ID(400, "invalid-id", "The event's id or type is not valid"),
+  ELEMENT_ID(400, "element-id", "An element of the batch has no usable id"),
+  AMBIGUOUS(400, "ambiguous", "The signed text is ambiguous"),
+  WRONG_SOURCE(400, "wrong-source", "The URL is that of another source"),
   INVALID_REPORT(400, "invalid-report", "The report is not valid"),
   INTERRUPTED(400, "interrupted", "The body ended too early"),
   MISSING_SIGNATURE(401, "signature-missing", "The signature is missing or malformed"),
@@ -40,9 +44,12 @@ public enum Problem {
     return status;
   }
 
-  /** The URI of the problem type. All 401s share one type. */
+  /** The URI of the problem type. All 401s share one type, and so do the unidentified events. */
   String type() {
-    return PREFIX + (status == 401 ? "signature" : name);
+    return switch (this) {
+      case INVALID_ID, ELEMENT_ID, AMBIGUOUS, WRONG_SOURCE -> UNIDENTIFIED.type();
+      default -> PREFIX + (status == 401 ? "signature" : name);
+    };
   }
 
   /** Returns the metric label, which is also reported as the reason for the refusal. */

@@ -84,6 +84,20 @@ class RefusalCounterTest {
   }
 
   @Test
+  void aMissingIdIsToldFromAnInvalidOneAndFromAWrongUrl() {
+    push().without("X-GitHub-Delivery").send();
+    push().header("X-GitHub-Delivery", "with space").send();
+    push().header("X-GitHub-Event", "x".repeat(256)).send();
+    push().header("X-Gitea-Event", "push").send();
+
+    assertThat(entries())
+        .containsExactly(
+            "acme/github 400 unidentified 1",
+            "acme/github 400 invalid-id 2",
+            "acme/github 400 wrong-source 1");
+  }
+
+  @Test
   void anOldTimestampIsToldFromAMissingSignature() {
     configureOnly("acme", "gitlab");
 

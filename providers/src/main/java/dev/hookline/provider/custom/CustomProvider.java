@@ -195,22 +195,22 @@ public class CustomProvider implements Provider {
       return new Identification.Handshake(echo.get().paths().get(0).keys().get(0), challenge.get());
     }
     if (givenId.isEmpty() ? needsId() : !LabelValidator.isLabel(givenId.get())) {
-      return new Identification.Unidentified(
-          LabelValidator.errorMessage(id.toString(), givenId.isEmpty()));
+      return Identification.Unidentified.ofLabel(id.toString(), givenId.isEmpty());
     }
     Optional<String> ambiguity = findAmbiguity(delivery, body.contentType(), givenId.orElse(""));
     if (ambiguity.isPresent()) {
       return new Identification.Unidentified(
+          Identification.Unidentified.Cause.AMBIGUOUS,
           "the signed text is ambiguous: "
               + ambiguity.get()
               + " (docs/connect/custom-sources.md#ambiguous-signed-texts)");
     }
-    Optional<String> typeError =
+    Optional<Identification.Unidentified> typeError =
         description.optional().contains(Label.TYPE)
             ? Optional.empty()
             : type.validate(headers, fields);
     return typeError.isPresent()
-        ? new Identification.Unidentified(typeError.get())
+        ? typeError.get()
         : identify(headers, delivery.body(), fields, delivery.receivedAt());
   }
 

@@ -1,6 +1,7 @@
 package dev.hookline.provider.custom;
 
 import dev.hookline.contract.WebhookRecord;
+import dev.hookline.provider.Identification.Unidentified;
 import dev.hookline.provider.RequestHeaders;
 import dev.hookline.provider.json.Fields;
 import java.util.List;
@@ -30,17 +31,18 @@ record TypeSelector(List<Selector> parts) {
    * Returns an error message for the sender if an event type is configured but cannot be read from
    * the request.
    */
-  Optional<String> validate(RequestHeaders headers, Fields fields) {
+  Optional<Unidentified> validate(RequestHeaders headers, Fields fields) {
     if (parts.isEmpty() || read(headers, fields).isPresent()) {
       return Optional.empty();
     }
     Selector first = parts.get(0);
+    boolean missing = first.read(headers, () -> fields).isEmpty();
     return Optional.of(
-        "%s%s must be a text of 1 to %d characters"
-            .formatted(
-                first,
-                first.read(headers, () -> fields).isEmpty() ? " is missing; it" : "",
-                WebhookRecord.MAX_LABEL_LENGTH));
+        new Unidentified(
+            missing ? Unidentified.Cause.MISSING : Unidentified.Cause.INVALID,
+            "%s%s must be a text of 1 to %d characters"
+                .formatted(
+                    first, missing ? " is missing; it" : "", WebhookRecord.MAX_LABEL_LENGTH)));
   }
 
   /**

@@ -55,8 +55,7 @@ public final class GiteaProvider extends HubSignatureProvider {
     Optional<String> type = delivery.headers().first(EVENT);
     return LabelValidator.isLabel(type.orElse(null))
         ? Identification.byContent(delivery, DELIVERY, EVENT, type)
-        : new Identification.Unidentified(
-            LabelValidator.errorMessage("header " + EVENT, type.isEmpty()));
+        : Identification.Unidentified.ofLabel("header " + EVENT, type.isEmpty());
   }
 
   @Override

@@ -111,7 +111,6 @@ public final class GitHubProvider extends HubSignatureProvider {
   }
 
   private static Identification invalidHeader(String header, boolean missing) {
-    return new Identification.Unidentified(
-        LabelValidator.errorMessage("header " + header, missing));
+    return Identification.Unidentified.ofLabel("header " + header, missing);
   }
 }

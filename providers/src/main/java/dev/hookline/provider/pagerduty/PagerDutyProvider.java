@@ -91,8 +91,7 @@ public final class PagerDutyProvider implements Provider {
     Fields fields = body.fields();
     String type = fields.string(TYPE);
     if (!LabelValidator.isLabel(type)) {
-      return new Identification.Unidentified(
-          LabelValidator.errorMessage("the body's field " + TYPE, type.isEmpty()));
+      return Identification.Unidentified.ofLabel("the body's field " + TYPE, type.isEmpty());
     }
     return new Identification.Identified(
         eventId(fields, type, delivery.body()),
