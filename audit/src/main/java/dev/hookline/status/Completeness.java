@@ -8,12 +8,14 @@ import static dev.hookline.status.Component.KAFKA;
 import static dev.hookline.status.Component.OUTBOX;
 import static dev.hookline.status.Component.WORKER;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonValue;
 import dev.hookline.clients.Numbers;
 import dev.hookline.contract.RecordLoss;
 import dev.hookline.tables.TableState;
 import dev.hookline.watermark.Stage;
 import dev.hookline.watermark.Stage.Kind;
+import dev.hookline.watermark.Watermark;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -32,8 +34,15 @@ import org.jspecify.annotations.Nullable;
  * @param reason an explanation in sentences, including what to do
  * @param until the time up to which audits have shown the data to be complete, in ISO 8601; null
  *     unless the level is good
+ * @param nextAudit when the audit that advances {@code until} is due, in ISO 8601; null without
+ *     that time, or if the worker does not audit
  */
-public record Completeness(Level level, String title, String reason, @Nullable String until) {
+public record Completeness(
+    Level level,
+    String title,
+    String reason,
+    @Nullable String until,
+    @JsonProperty("next_audit") @Nullable String nextAudit) {
 
   /** How far the numbers can be trusted. */
   public enum Level {
@@ -75,11 +84,11 @@ public record Completeness(Level level, String title, String reason, @Nullable S
   private static final String UNKNOWN = "Status unknown";
 
   static Completeness bad(String title, String reason) {
-    return new Completeness(Level.BAD, title, reason, null);
+    return new Completeness(Level.BAD, title, reason, null, null);
   }
 
   static Completeness warning(String title, String reason) {
-    return new Completeness(Level.WARNING, title, reason, null);
+    return new Completeness(Level.WARNING, title, reason, null, null);
   }
 
   private static Completeness unknown(String component) {
@@ -333,6 +342,16 @@ public record Completeness(Level level, String title, String reason, @Nullable S
     String reason =
         "The audits found no event lost or counted twice until %s, and the job is up to date."
             .formatted(until);
+    Watermark watermark = status.watermark.orElseThrow();
+    Long interval = watermark.auditIntervalSeconds();
+    String nextAudit = null;
+    if (interval != null) {
+      Instant due = Instant.parse(until).plusSeconds(interval);
+      nextAudit = due.toString();
+      reason +=
+          " The next audit %s %s, and moves that time on when it has passed."
+              .formatted(due.isAfter(watermark.readAt()) ? "is due at" : "has been due since", due);
+    }
     reason +=
         tables(status)
             .filter(TableState::hasSchedule)
@@ -358,7 +377,7 @@ public record Completeness(Level level, String title, String reason, @Nullable S
               + " check the clocks of the sender and the gateways.";
     }
     String title = exceptions.isEmpty() ? "All accepted events counted" : "Accepted events counted";
-    return new Completeness(Level.GOOD, title + exceptions, reason, until);
+    return new Completeness(Level.GOOD, title + exceptions, reason, until, nextAudit);
   }
 
   private static double count(Status status, Figure figure) {

@@ -21,9 +21,14 @@ import org.jspecify.annotations.Nullable;
  * @param readAt on the worker's clock, like the times of the stages
  * @param tables what else is known about the users' tables, each of which is also a stage
  * @param topic null if Kafka does not respond to the worker
+ * @param auditIntervalSeconds null if the worker does not audit at present
  */
 public record Watermark(
-    Instant readAt, List<Stage> stages, List<TableState> tables, @Nullable TopicState topic) {
+    Instant readAt,
+    List<Stage> stages,
+    List<TableState> tables,
+    @Nullable TopicState topic,
+    @Nullable Long auditIntervalSeconds) {
   private static final ObjectMapper JSON =
       new ObjectMapper()
           .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
@@ -31,6 +36,16 @@ public record Watermark(
               new SimpleModule()
                   .addSerializer(Instant.class, ToStringSerializer.instance)
                   .addDeserializer(Instant.class, new IsoTime()));
+
+  /** Creates a watermark that announces no audit. */
+  public Watermark(
+      Instant readAt, List<Stage> stages, List<TableState> tables, @Nullable TopicState topic) {
+    this(readAt, stages, tables, topic, null);
+  }
+
+  public Watermark withAuditInterval(Duration interval) {
+    return new Watermark(readAt, stages, tables, topic, interval.toSeconds());
+  }
 
   /**
    * Reads the result of {@link #toJson}.

@@ -14,6 +14,7 @@ import dev.hookline.watermark.TopicState;
 import dev.hookline.watermark.Watermark;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -236,6 +237,22 @@ class CompletenessTest {
     set(figure, value);
 
     assertThat(status.problems()).singleElement().asString().contains(command);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "300, 'The next audit is due at 2026-03-02T14:05:00Z,'",
+    "45, 'The next audit is due at 2026-03-02T14:00:45Z,'",
+    "10, 'The next audit has been due since 2026-03-02T14:00:10Z,'"
+  })
+  void theNextAuditIsNamedOnlyIfTheWorkerAudits(long seconds, String expected) throws IOException {
+    assertThat(Completeness.of(status).reason()).doesNotContain("next audit");
+
+    Watermark auditing =
+        status.watermark.orElseThrow().withAuditInterval(Duration.ofSeconds(seconds));
+    WorkerProbe.add(Watermark.parse(auditing.toJson()), status);
+
+    assertThat(Completeness.of(status).reason()).contains(expected);
   }
 
   @Test

@@ -87,6 +87,12 @@ final class AuditTask implements PeriodicTask {
     return opened == null || !error.isEmpty() ? OptionalLong.empty() : opened.lag();
   }
 
+  /** Returns the interval of the audits; empty if the task is off or cannot audit. Thread-safe. */
+  Optional<Duration> interval() {
+    return Optional.of(config.audit().interval())
+        .filter(unused -> audit != null && error.isEmpty());
+  }
+
   private ContinuousAudit open() {
     Connections connections =
         new Connections(config.kafka(), new FlinkClient(config.flink()), config.requireWriter());

@@ -106,7 +106,8 @@ public final class Worker implements AutoCloseable {
     connections = new ConnectionTaskManager(config, environment, application, job);
     // The server starts first, so that no task is running if the port is taken.
     server =
-        new WorkerRoutes(this::tasks, this::readWatermark, application, report, backup, audit)
+        new WorkerRoutes(
+                this::tasks, () -> readWatermark(audit), application, report, backup, audit)
             .createServer(config);
     HttpServers.start(server, "listen");
     start("watermark", () -> tracker, JobTracker.INTERVAL);
@@ -194,9 +195,10 @@ public final class Worker implements AutoCloseable {
   }
 
   /** Whoever asks may have changed a table, or wants to know about damage. */
-  private Watermark readWatermark() {
+  private Watermark readWatermark(AuditTask audit) {
     feed.wake();
-    return watermark.read();
+    Watermark read = watermark.read();
+    return audit.interval().map(read::withAuditInterval).orElse(read);
   }
 
   private void reportOff(String name, String reason) {

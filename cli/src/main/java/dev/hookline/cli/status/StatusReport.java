@@ -119,6 +119,9 @@ public record StatusReport(
     Completeness data = Completeness.of(status);
     lines.add(
         "data        " + data.title() + (data.until() == null ? "" : ", until " + data.until()));
+    if (data.nextAudit() != null) {
+      lines.add("next audit  due at " + data.nextAudit());
+    }
     lines.add("job         " + String.join(", ", status.jobState(), lag, checkpoint));
     status
         .stages(Stage.Kind.APPLICATION, Stage.ALL_ORGANISATIONS)
