@@ -4,7 +4,7 @@ import { code, element, folded, replace, setText } from "./dom.js";
 import { itemsCard, linked, plain, statusTag, time } from "./items.js";
 import { plugin } from "./plugin.js";
 import { linkedText, tableView } from "./table.js";
-import { currentPage, filters, link, navigate, parameter, parameters, query } from "./url.js";
+import { changed, currentPage, filters, navigate, parameter, parameters, query } from "./url.js";
 
 const REFRESH_MS = 5_000;
 const MAX_PAYLOAD_CHARACTERS = 20_000;
@@ -23,6 +23,8 @@ const problem = element("p", { class: "problems", role: "status" });
 const list = element("div", {}, element("div"));
 /** The URL parameters and the rows that the list shows, as JSON. */
 let shown;
+/** The sources and types that the selectors offer, each { source, type }. */
+let pairs = [];
 
 export const latestEventsCard = element(
   "section",
@@ -39,10 +41,12 @@ export const latestEventsCard = element(
   list,
 );
 
-sourceBox.addEventListener("change", () => navigate(link({ source: sourceBox.value })));
-typeBox.addEventListener("change", () =>
-  navigate(link({ source: sourceBox.value, type: typeBox.value })),
-);
+sourceBox.addEventListener("change", () => {
+  const [source, type] = [sourceBox.value, parameter("type")];
+  const hasType = !source || pairs.some((pair) => pair.source === source && pair.type === type);
+  navigate(changed({ source, type: hasType ? type : "" }));
+});
+typeBox.addEventListener("change", () => navigate(changed({ type: typeBox.value })));
 
 /** Keeps the list up to date while the Pipeline page is open. */
 export const watchLatestEvents = poller(async (isOutdated) => {
@@ -67,7 +71,7 @@ export const watchLatestEvents = poller(async (isOutdated) => {
 
 /** Fills the source and type selectors with the values that occur in the given tables. */
 function showChoices({ source, type }, tables) {
-  const pairs = tables.flatMap(({ columns, rows }) => {
+  pairs = tables.flatMap(({ columns, rows }) => {
     const i = columns.findIndex(({ name }) => name === "source");
     return rows.map((row) => ({ source: row[i].value, type: row[i + 1].value }));
   });
@@ -97,6 +101,8 @@ function showList(selection, table) {
   const json = JSON.stringify([selection, table]);
   if (json === shown) return;
   shown = json;
+  const zoned = (column) => ({ ...column, label: `${column.label} (${selection.tz || "UTC"})` });
+  const columns = table.columns.map((column, i) => (i === 0 ? zoned(column) : column));
   const cell = (row, i) =>
     table.columns[i].name === "id" ? linkedText(table.columns, row, i) : plain(row[i].text);
   replace(
@@ -105,7 +111,7 @@ function showList(selection, table) {
       "div",
       {},
       table.rows.length > 0
-        ? folded(tableView(table, "Latest events", cell))
+        ? folded(tableView({ ...table, columns }, "Latest events", cell))
         : element("p", { class: "empty" }, "None"),
     ),
   );

@@ -1,7 +1,7 @@
 // The filter form. It reflects the URL, and a change navigates to a new URL.
-import { filters, navigate, link } from "./url.js";
+import { changed, filters, navigate } from "./url.js";
 import { combobox } from "./combobox.js";
-import { element } from "./dom.js";
+import { element, setText } from "./dom.js";
 import { plugin } from "./plugin.js";
 
 const DAY_MS = 86_400_000;
@@ -9,6 +9,9 @@ const CUSTOM = "Other days";
 const PERIODS = ["", "day", "week", "month", "quarter", "year"];
 const form = document.getElementById("filters");
 const fields = form.elements;
+const daysProblem = document.getElementById("days-problem");
+/** The URL of the last date that was entered since the date fields got the focus. */
+let typedUrl;
 /** The choices and filters that the form shows, as JSON. */
 let renderedState;
 /** The names that the comboboxes suggest. */
@@ -31,7 +34,7 @@ function addField({ name, label, title, choices, before }) {
 }
 
 function createCombobox(name, suggestions) {
-  return combobox(fields[name], suggestions, (value) => navigate(link({ [name]: value })));
+  return combobox(fields[name], suggestions, (value) => navigate(changed({ [name]: value })));
 }
 
 /** Returns the selectable time zones, with the browser's own first. UTC is not listed, because it is the empty value. */
@@ -131,18 +134,45 @@ fields.more.addEventListener("click", () => {
 // When the user navigates back, the date fields must be updated from the URL.
 addEventListener("popstate", (event) => {
   if (event.isTrusted) form.querySelector("[type=date]:focus")?.blur();
+  setText(daysProblem, "");
+});
+
+/** Returns what is wrong with the date fields, or an empty string. */
+function daysError() {
+  if (!form.checkValidity()) return "Enter both days in full, in the years 2000 to 2099.";
+  return fields.from.value > fields.to.value ? "The first day is after the last day." : "";
+}
+
+/** Shows the entered days. Each keystroke changes them, so all but the first change replace the history's entry. */
+function applyDays() {
+  if (daysError()) return;
+  const days = { from: fields.from.value, to: addDays(fields.to.value, 1) };
+  navigate(changed(days), location.href === typedUrl);
+  typedUrl = location.href;
+}
+
+/** Reports invalid days only once the user is done, because a half-typed date is often invalid. */
+function finishDays() {
+  typedUrl = null;
+  setText(daysProblem, daysError() && `${daysError()} The page shows the days in its heading.`);
+}
+
+form.addEventListener("focusout", ({ target, relatedTarget }) => {
+  if (target.type === "date" && relatedTarget?.type !== "date") finishDays();
+});
+form.addEventListener("keydown", ({ target, key }) => {
+  if (target.type === "date" && key === "Enter") finishDays();
 });
 form.addEventListener("change", ({ target: { name, type, value } }) => {
   if (type === "date") {
-    if (form.checkValidity()) {
-      navigate(link({ from: fields.from.value, to: addDays(fields.to.value, 1) }));
-    }
+    applyDays();
   } else if (name === "range") {
     showDays();
-    if (value !== CUSTOM) navigate(link({ ...ranges()[value], period: "" }));
+    if (value !== CUSTOM) navigate(changed(ranges()[value]));
   } else if (type === "select-one") {
-    // Clear the plugin's filters when the organisation changes, because their values belong to the previous one.
-    const cleared = name === "org" ? plugin.filters.map((filter) => [filter.name, ""]) : [];
-    navigate(link({ ...Object.fromEntries(cleared), [name]: value }));
+    // Clear these filters when the organisation changes, because their values belong to the previous one.
+    const owned = ["source", "type", ...plugin.filters.map((filter) => filter.name)];
+    const cleared = name === "org" ? owned.map((filter) => [filter, ""]) : [];
+    navigate(changed({ ...Object.fromEntries(cleared), [name]: value }));
   }
 });

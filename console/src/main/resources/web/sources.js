@@ -10,7 +10,9 @@ const PAUSE_FACTOR = 30;
 const TITLE = "Sources";
 const ABOUT =
   "Events are counted by when they arrived, whatever their own time. " +
-  "A URL follows the gateway's public address. Refusals count from the gateway's start.";
+  "A URL has the public address from “hookline connect --url”, or else the gateway's local one. " +
+  "Refusals count from the gateway's start.";
+const UNKNOWN_ADDRESS = "https://YOUR-GATEWAY";
 const COLUMNS = {
   source: null,
   URL: null,
@@ -28,9 +30,10 @@ const problemCount = (number) =>
   cell(number, element("span", { "data-level": number > 0 && "warning" }, count(number).view));
 
 function sourceRow({ source, url, lastHour, lastDay, lastReceived, refusals, conflicts }) {
+  const wholeUrl = url.startsWith("/") ? UNKNOWN_ADDRESS + url : url;
   return [
     cell(source),
-    cell(url, code(url)),
+    cell(wholeUrl, code(wholeUrl)),
     count(lastHour),
     count(lastDay),
     { ...cell(lastReceived), text: lastReceived.slice(0, 19).replace("T", " ") || "–" },
@@ -52,6 +55,12 @@ function notes({ source, idWarning, timeWarning, conflicts }) {
     .map((text) => element("p", { class: "note" }, `${source}: ${text}.`));
 }
 
+function connectHint(org) {
+  const [connect, help] = [`SOURCE ${org}`, "--help"].map((end) => code(`hookline connect ${end}`));
+  const text = ["To connect another source, run ", connect, ". ", help, " lists the sources."];
+  return element("p", { class: "hint" }, text);
+}
+
 /** Keeps the card up to date while a page shows it. */
 export const watchSources = poller(async (isOutdated) => {
   if (!sourceCards.isConnected || !parameter("org")) return 200;
@@ -60,7 +69,7 @@ export const watchSources = poller(async (isOutdated) => {
   try {
     const sources = await get("sources", { org: parameter("org") });
     created = tableCard("wide", TITLE, ABOUT, COLUMNS, sources.map(sourceRow));
-    created.append(...sources.flatMap(notes));
+    created.append(...sources.flatMap(notes), connectHint(parameter("org")));
   } catch (error) {
     created = card(
       "wide",

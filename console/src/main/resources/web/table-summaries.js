@@ -26,7 +26,7 @@ function columnRow({ name, type, nulls, isAlwaysNull }) {
   return [cell(name), cell(type), cell(nulls, view)];
 }
 
-function summaryCard({ name, about, warning, query, columns, chart }) {
+function summaryCard({ name, about, warning, query, columns, chart, current }) {
   const empty = columns.filter((column) => column.isAlwaysNull).length;
   const subject = empty === 1 ? "1 column is" : `${empty} columns are`;
   const created = card(
@@ -41,21 +41,25 @@ function summaryCard({ name, about, warning, query, columns, chart }) {
         `${subject} NULL in all rows. If you expect values, check the path and the type.`,
       ),
     query !== "" && snippet(query, `the query of ${name}`),
-    columns.length > 0 &&
-      folded(
-        tableView(
-          { columns: HEADERS, rows: columns.map(columnRow) },
-          name,
-          (row, i) => row[i].view,
-        ),
-      ),
   );
   created.querySelector(".actions").prepend(sqlLink(query) ?? "");
   if (chart) {
     const panel = { title: name, chart: "bar", unit: "" };
     const views = panelViews(panel, chart, { actions: created.querySelector(".actions") });
     created.append(...views);
-    created.drawn = JSON.stringify([about, query, chart]);
+    created.drawn = JSON.stringify([about, query, columns, chart]);
+  }
+  if (columns.length > 0) {
+    const table = { columns: HEADERS, rows: columns.map(columnRow) };
+    const view = tableView(table, `Columns of ${name}`, (row, i) => row[i].view);
+    created.append(element("div", { class: "columns" }, folded(view)));
+  }
+  if (current) {
+    const link = sqlLink(current.query, "Open it in SQL");
+    created.append(
+      element("p", { class: "hint" }, `${current.about} `, link),
+      snippet(current.query, `the query of the current state of ${name}`),
+    );
   }
   return created;
 }

@@ -40,8 +40,13 @@ export function objectLink(value) {
   return subject ? link({ page: kind, [subject]: key }) : plugin.objectLink(kind, key);
 }
 
-/** Navigates without reloading the page. */
-export function navigate(url) {
-  history.pushState(null, "", url);
+/** Builds a link with all current parameters plus the changes, so that one filter resets no other. */
+export function changed(changes) {
+  return query({ ...Object.fromEntries(new URLSearchParams(location.search)), ...changes });
+}
+
+/** Navigates without reloading the page. With `replaces`, it adds no entry to the browser's history. */
+export function navigate(url, replaces = false) {
+  history[replaces ? "replaceState" : "pushState"](null, "", url);
   dispatchEvent(new PopStateEvent("popstate"));
 }

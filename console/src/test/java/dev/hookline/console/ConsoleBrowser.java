@@ -52,7 +52,8 @@ public class ConsoleBrowser implements AutoCloseable {
       "{\"secrets\": [{\"org\": \"a-new\", \"source\": \"gitlab\"},"
           + " {\"org\": \"waiting\", \"source\": \"custom-stripe\"},"
           + " {\"org\": \"waiting\", \"source\": \"git\", \"name\": \"private-demo\"},"
-          + " {\"org\": \"unused\", \"source\": \"git\", \"name\": \"private-demo\"}], \"refusals\": [%s]}";
+          + " {\"org\": \"unused\", \"source\": \"git\", \"name\": \"private-demo\"}],"
+          + " \"public_urls\": {\"shop/custom-shop\": \"https://hooks.example.com\"}, \"refusals\": [%s]}";
 
   private final String to = LocalDate.now(ZoneOffset.UTC).plusDays(2).toString();
   private final List<ConsoleServer> consoles = new ArrayList<>();

@@ -8,13 +8,16 @@ import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.panels.PeopleVisibility;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.standalone.servers.ServerType;
+import dev.hookline.tables.UserTableMigrator;
 import dev.hookline.testsupport.browser.Browser;
 import dev.hookline.testsupport.junit.ServersExtension;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -188,6 +191,129 @@ class PipelinePageIT {
       console.setRefusals();
       run("DELETE FROM normalized_events WHERE org = 'large'");
       run("DELETE FROM events_by_hour WHERE org = 'large'");
+    }
+  }
+
+  @Test
+  void theQueryOfACardGivesWhatTheCardShows(@TempDir Path tables) throws IOException {
+    // Each of 40 days has an event in each of two currencies. They are about 7 orders.
+    run(
+        """
+        INSERT INTO normalized_events (org, source, event_type, event_id, payload, received_at, event_time, payload_time)
+        SELECT 'shop', 'custom-shop', 'order', toString(number),
+            format('{{"id": {}, "currency": "{}"}}', number % 7, if(number % 2, 'eur', 'usd')), now() - 600,
+            toDateTime('2026-03-10 12:00:00', 'UTC') + intDiv(number, 2) * 86400 AS at, at FROM numbers(80)""");
+    Files.writeString(
+        tables.resolve("orders.yaml"),
+        "{source: custom-shop, key: [id], columns: {id: {path: id, type: Int64}, currency: {path: currency, type: String}}}");
+    Files.writeString(
+        tables.resolve("sales.yaml"),
+        "{from: orders, window: 1d, timeZone: Europe/Berlin, groupBy: currency, columns: {sold: count()}}");
+    new UserTableMigrator(database.writer(), line -> assertThat(line).doesNotStartWith("error"))
+        .apply(tables, "");
+
+    console.open("org=shop");
+    browser.awaitText("#table-summaries", "in the 30 days up to 2026-04-18");
+    List<String> queries = browser.texts("#table-summaries pre");
+    assertThat(browser.texts("#table-summaries .card").get(0))
+        .contains("80 rows of shop", "orders_current has only the latest state of each id");
+    assertThat(queries).hasSize(3);
+    assertThat(query(queries.get(0).replace("*", "count()"))).isEqualTo("80");
+    assertThat(query(queries.get(1).replace("*", "count()"))).isEqualTo("7");
+    assertThat(
+            query(
+                "SELECT count(), toDate(min(window_start)), toDate(max(window_start)) FROM (%s)"
+                    .formatted(queries.get(2))))
+        .isEqualTo("60\t2026-03-20\t2026-04-18");
+    assertThat(browser.texts("#table-summaries .card:last-child .columns td:first-child"))
+        .containsExactly("org", "window_start", "currency", "sold");
+    console.assertAccessible();
+  }
+
+  private static String query(String sql) {
+    return database.analyst().text(sql, "TSV").strip();
+  }
+
+  @Test
+  void aTypedDateIsOneStepInTheHistoryAndHalfOfOneIsNoError() {
+    String earlier = "10 Mar 2026 to 20 Mar 2026";
+    console.open("org=acme&from=2026-03-10&to=2026-03-21");
+    browser.awaitTrue("document.forms.filters.to.value === '2026-03-20'");
+    int step = browser.evaluate("navigation.currentEntry.index").asInt();
+
+    browser.evaluate("document.forms.filters.to.focus()");
+    browser.type("032"); // the 2nd, which is before the first day
+    assertThat(browser.evaluate("location.search").asText()).contains("to=2026-03-21");
+    assertThat(browser.texts("#days-problem")).containsExactly("");
+    browser.type("52026");
+    browser.evaluate("document.forms.filters.from.focus()");
+    browser.type("02142026");
+    browser.awaitText("#scope", "14 Feb 2026 to 25 Mar 2026");
+    assertThat(browser.evaluate("navigation.currentEntry.index").asInt()).isEqualTo(step + 1);
+    browser.evaluate("history.back()");
+    browser.awaitText("#scope", earlier);
+    browser.awaitTrue("document.forms.filters.from.value === '2026-03-10'");
+
+    browser.evaluate("document.forms.filters.from.focus()");
+    browser.type("04", Keys.ENTER);
+    browser.awaitText("#days-problem", "The first day is after the last day");
+    assertThat(browser.texts("#scope").get(0)).contains(earlier);
+  }
+
+  @Test
+  void noFilterResetsAnotherAndTheLatestEventsNameTheirTimeZone() {
+    console.open("org=acme&tz=Asia/Tokyo&period=week&source=custom-pay&type=charge");
+    browser.awaitText("#latest-events", "evt_old");
+    browser.awaitTrue("document.forms.filters.range.length > 0");
+    assertThat(browser.texts("#latest-events th").get(0)).isEqualTo("Received (Asia/Tokyo)");
+
+    assertThat(select("range", "Last 30 days"))
+        .contains("from=30d", "period=week", "source=custom-pay", "type=charge");
+    assertThat(select("period", "day")).contains("source=custom-pay", "type=charge");
+    assertThat(select("source", "")).contains("type=charge");
+    browser.awaitTrue("document.querySelector('[name=source] [value=github]')");
+    assertThat(select("source", "github")).as("has no such type").doesNotContain("type=");
+  }
+
+  /** Chooses an option, and returns the query string that results. */
+  private String select(String name, String value) {
+    return browser
+        .evaluate(
+            """
+            { const box = document.querySelector('select[name=%s]');
+              box.value = '%s';
+              box.dispatchEvent(new Event('change', { bubbles: true }));
+              location.search }"""
+                .formatted(name, value))
+        .asText();
+  }
+
+  @Test
+  void aSourceHasItsWholeUrlAndARefusedIdItsCause() {
+    String refusal =
+        """
+        {"org": "acme", "source": "custom-pay", "status": 400, "reason": "%s", "count": 1, "last": "2026-03-02T14:05:00Z"}""";
+    try {
+      console.setRefusals(
+          Stream.of("invalid-id", "element-id", "ambiguous", "wrong-source")
+              .map(reason -> refusal.formatted(reason))
+              .toArray(String[]::new));
+      console.open("org=acme");
+      browser.awaitText("#sources", "custom-pay");
+      browser.awaitText("#refusals", "acme/custom-pay");
+
+      assertThat(browser.texts("#sources code"))
+          .contains(
+              "https://hooks.example.com/webhooks/custom-pay/acme", "hookline connect SOURCE acme");
+      assertThat(browser.texts("#refusals td:nth-child(2)"))
+          .containsExactly(
+              "400 Invalid event id or type",
+              "400 No usable id in a batch",
+              "400 The signed text is ambiguous",
+              "400 The URL of another source");
+      assertThat(browser.texts("#refusals tbody tr").get(0)).contains("without spaces");
+    } finally {
+      console.setRefusals();
     }
   }
 

@@ -1,6 +1,7 @@
 package dev.hookline.gateway;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.hookline.config.ConnectionStore;
 import dev.hookline.config.HostCheck;
 import dev.hookline.gateway.claim.ClaimService;
 import dev.hookline.gateway.claim.ClaimTtls;
@@ -97,7 +98,13 @@ public final class Gateway implements AutoCloseable {
         new GatewayServer(
             config, new ClaimService(store, topic::topicId), publisher, clock, metrics);
     SettingsReloader settings =
-        new SettingsReloader(config, loader, server.organisations(), clock, metrics);
+        new SettingsReloader(
+            config,
+            loader,
+            ConnectionStore.of(System.getenv()),
+            server.organisations(),
+            clock,
+            metrics);
     components.push(settings);
     Javalin admin = adminServer(config, () -> readinessError(topic), settings, metrics);
     components.push(admin::stop);

@@ -2,11 +2,13 @@ package dev.hookline.gateway;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.hookline.config.ConnectionStore;
 import dev.hookline.config.HashKeyStore;
 import dev.hookline.config.Periodic;
 import dev.hookline.config.SettingException;
 import dev.hookline.gateway.authenticate.OrganisationRegistry;
 import dev.hookline.gateway.metrics.GatewayMetrics;
+import java.net.InetSocketAddress;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -38,6 +40,7 @@ final class SettingsReloader implements AutoCloseable {
       Executors.newSingleThreadScheduledExecutor(task -> new Thread(task, "settings"));
   private final GatewayConfig initialConfig;
   private final Supplier<GatewayConfig> loader;
+  private final Optional<ConnectionStore> connections;
   private final OrganisationRegistry organisations;
   private final Clock clock;
   private final Instant startedAt;
@@ -45,14 +48,19 @@ final class SettingsReloader implements AutoCloseable {
   private LoadResult handled;
   private volatile State state;
 
+  /** The addresses from {@code hookline connect --url}, by {@code ORG/SOURCE}. */
+  private volatile Map<String, String> publicUrls = Map.of();
+
   SettingsReloader(
       GatewayConfig initialConfig,
       Supplier<GatewayConfig> loader,
+      Optional<ConnectionStore> connections,
       OrganisationRegistry organisations,
       Clock clock,
       GatewayMetrics metrics) {
     this.initialConfig = initialConfig;
     this.loader = loader;
+    this.connections = connections;
     this.organisations = organisations;
     this.clock = clock;
     startedAt = now();
@@ -83,6 +91,7 @@ final class SettingsReloader implements AutoCloseable {
 
   private LoadResult load() {
     try {
+      connections.ifPresent(store -> publicUrls = publicUrls(store));
       return new LoadResult(loader.get(), null);
     } catch (SettingException e) {
       return new LoadResult(null, e.getMessage());
@@ -94,6 +103,17 @@ final class SettingsReloader implements AutoCloseable {
               + e.getClass().getName()
               + "; undo the last edit");
     }
+  }
+
+  private static Map<String, String> publicUrls(ConnectionStore store) {
+    Map<String, String> urls = new TreeMap<>();
+    for (ConnectionStore.Key key : store.keys()) {
+      store
+          .webhook(key)
+          .flatMap(ConnectionStore.Webhook::url)
+          .ifPresent(url -> urls.put(key.org() + "/" + key.source(), url));
+    }
+    return urls;
   }
 
   private State reject(String reason) {
@@ -141,6 +161,12 @@ final class SettingsReloader implements AutoCloseable {
             .put("loaded_at", current.loadedAt().toString())
             .put("rejected", current.error().orElse(null));
     current.needsRestart().forEach(json.putArray("needs_restart")::add);
+    publicUrls.forEach(json.putObject("public_urls")::put);
+    InetSocketAddress listen = initialConfig.listen();
+    // A gateway that listens on all addresses, as in a container, cannot know how it is reached.
+    if (listen.getHostString().matches("[\\w.-]+") && !listen.getHostString().equals("0.0.0.0")) {
+      json.put("listen_url", "http://" + listen.getHostString() + ":" + listen.getPort());
+    }
     if (organisations.needsHashKey()) {
       try {
         var unused = HashKeyStore.of(System.getenv()).read();

@@ -2,6 +2,7 @@ package dev.hookline.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hookline.config.ConnectionStore;
 import dev.hookline.config.Secret;
 import dev.hookline.config.Settings;
 import dev.hookline.gateway.claim.ClaimService;
@@ -61,7 +62,14 @@ class SettingsReloaderTest {
     publisher =
         new KafkaEventPublisher(config.kafka(), PublishTimeouts.within(Duration.ofMinutes(1)));
     server = new GatewayServer(config, claims, publisher, CLOCK, metrics);
-    reloader = new SettingsReloader(config, load, server.organisations(), CLOCK, metrics);
+    reloader =
+        new SettingsReloader(
+            config,
+            load,
+            Optional.of(ConnectionStore.in(directory)),
+            server.organisations(),
+            CLOCK,
+            metrics);
     adminServer = Gateway.adminServer(config, Optional::empty, reloader, metrics);
     sender = new ProviderClient(server.start());
     adminPort = HttpServers.start(adminServer, "admin");
@@ -74,6 +82,19 @@ class SettingsReloaderTest {
     adminServer.stop();
     server.close();
     publisher.close(Duration.ZERO);
+  }
+
+  @Test
+  void thePublicUrlOfAConnectionIsReportedWithoutARestart() {
+    ConnectionStore.writeFile(
+        ConnectionStore.in(directory).file(new ConnectionStore.Key("acme", "jira"), "yaml"),
+        "webhook: {secrets: [s3cr3t-j], url: 'https://hooks.example.com'}");
+    reloader.check();
+
+    assertThat(admin.get("/settings").body())
+        .contains(
+            "\"acme/jira\":\"https://hooks.example.com\"", "\"listen_url\":\"http://127.0.0.1:")
+        .doesNotContain("s3cr3t");
   }
 
   @Test

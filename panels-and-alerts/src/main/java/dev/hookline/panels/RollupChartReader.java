@@ -6,12 +6,14 @@ import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.ClickHouseException;
 import dev.hookline.clients.clickhouse.Literals;
 import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.panels.TableSummary.ColumnSummary;
 import dev.hookline.tables.aggregate.Aggregate;
 import dev.hookline.tables.aggregate.AggregateCatalog;
 import dev.hookline.tables.aggregate.Rollup;
 import dev.hookline.tables.typed.TypedTable;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
@@ -53,6 +55,13 @@ final class RollupChartReader {
           WHERE org = {org:String} AND window_start BETWEEN toInt64(_last) - {span:UInt32} AND _last AND isFinite(_value))
       GROUP BY _keys ORDER BY sum(abs(_value)) DESC, label LIMIT {limit:UInt8}""";
 
+  private static final String COLUMNS =
+      """
+      SELECT count() AS _rows, array(* APPLY isNull APPLY sum) AS _nulls,
+          (SELECT groupArray(name) FROM system.columns WHERE database = {own:String} AND table = {name:String}) AS _names,
+          (SELECT groupArray(type) FROM system.columns WHERE database = {own:String} AND table = {name:String}) AS _types
+      FROM ${view} WHERE org = {org:String}""";
+
   private record Series(
       String label, long groups, long last, List<Long> starts, List<Double> amounts) {}
 
@@ -78,9 +87,8 @@ final class RollupChartReader {
   }
 
   private TableSummary summarize(String view, String input, Rollup rollup) {
-    String query =
-        "SELECT * FROM %s WHERE org = %s ORDER BY window_start DESC LIMIT 10"
-            .formatted(view, Literals.of(org));
+    String select = "SELECT * FROM %s WHERE org = %s".formatted(view, Literals.of(org));
+    String query = select + " ORDER BY window_start DESC LIMIT 10";
     String about = "Rollup of %s by %s (%s)".formatted(input, unitName(rollup), rollup.timeZone());
     Optional<String> measure =
         rollup.measures().stream()
@@ -88,7 +96,9 @@ final class RollupChartReader {
             .map(Rollup.Measure::name)
             .findFirst();
     List<Series> series;
+    List<ColumnSummary> columns;
     try {
+      columns = columns(view);
       series = measure.map(name -> series(view, rollup, name)).orElse(List.of());
     } catch (ClickHouseException e) {
       return new TableSummary(
@@ -107,7 +117,7 @@ final class RollupChartReader {
                   : ": no row of " + org + " yet."),
           "",
           query,
-          List.of());
+          columns);
     }
     about += ": " + measure.orElseThrow();
     if (!rollup.groupBy().isEmpty()) {
@@ -130,7 +140,37 @@ final class RollupChartReader {
         showsGroups(rollup)
             ? ""
             : "The groups are numbered because their values may be personal data. HOOKLINE_PEOPLE=visible shows them, but also logins and payloads.";
-    return new TableSummary(view, about + ".", warning, query, List.of(), chart);
+    ZonedDateTime last = lastWindow(rollup, series);
+    ZonedDateTime first = last.minus(WINDOWS - 1, unit(rollup)).truncatedTo(unit(rollup));
+    query =
+        "%s AND window_start BETWEEN %s AND %s ORDER BY window_start DESC"
+            .formatted(select, literal(first), literal(last));
+    return new TableSummary(view, about + ".", warning, query, columns, chart, null);
+  }
+
+  /** Uses UTC, because a local time is ambiguous when the clocks go back. */
+  private static String literal(ZonedDateTime time) {
+    return String.format(
+        Locale.ROOT,
+        "toDateTime('%tF %<tT', 'UTC')",
+        Instant.ofEpochSecond(Math.max(0, time.toEpochSecond())).atZone(ZoneOffset.UTC));
+  }
+
+  private static ZonedDateTime lastWindow(Rollup rollup, List<Series> series) {
+    return Instant.ofEpochSecond(series.get(0).last()).atZone(ZoneId.of(rollup.timeZone()));
+  }
+
+  private List<ColumnSummary> columns(String view) {
+    String[] name = view.split("\\.", 2);
+    Sql query =
+        Sql.of(COLUMNS)
+            .with("view", view)
+            .bind("own", name[0])
+            .bind("name", name[1])
+            .bind("org", org);
+    ResultRow row = new ResultRow(clickhouse.withServerTimeout().query(query).at("/data/0"));
+    return TableSummaryReader.columns(
+        row.texts("_names"), row.texts("_types"), row.texts("_nulls"), row.number("_rows"));
   }
 
   private List<Series> series(String view, Rollup rollup, String measure) {
@@ -167,8 +207,7 @@ final class RollupChartReader {
     ChronoUnit unit = unit(rollup);
     DateTimeFormatter format =
         DateTimeFormatter.ofPattern(unit == ChronoUnit.DAYS ? "yyyy-MM-dd" : "yyyy-MM-dd HH:mm");
-    ZonedDateTime last =
-        Instant.ofEpochSecond(series.get(0).last()).atZone(ZoneId.of(rollup.timeZone()));
+    ZonedDateTime last = lastWindow(rollup, series);
     List<List<Cell>> rows = new ArrayList<>();
     for (int back = WINDOWS - 1; back >= 0; back--) {
       ZonedDateTime start = last.minus(back, unit).truncatedTo(unit);

@@ -6,8 +6,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A summary of what has arrived from one source of an organisation.
  *
- * @param url the path to which the sender posts. It has no host, because only the proxy knows the
- *     gateway's public address
+ * @param url the URL to which the sender posts; only its path if the gateway's address is unknown
  * @param lastHour the number of stored events that were received in the last hour
  * @param lastReceived the time of the last event in ISO 8601; empty if there was none in the last
  *     day

@@ -84,7 +84,8 @@ public final class SourceSummaryReader {
     return new SourceSummary(
         org,
         source,
-        source.equals("api") ? "/api/" + org : "/webhooks/" + source + "/" + org,
+        address(name, gateway)
+            + (source.equals("api") ? "/api/" + org : "/webhooks/" + source + "/" + org),
         counts.path("last_hour").asLong(),
         counts.path("last_day").asLong(),
         counts.path("last_received").asText(),
@@ -92,6 +93,13 @@ public final class SourceSummaryReader {
         counts.path("conflicts").asLong(),
         lacksTimes ? SourceSummary.unreadableTimes(withoutTime) : "",
         lacksIds ? SourceSummary.missingIds(counts.path("without_id").asLong()) : "");
+  }
+
+  /** Chooses the gateway's address as {@code hookline connect} does; empty if none is known. */
+  private static String address(String name, JsonNode gateway) {
+    JsonNode urls = gateway.path("public_urls");
+    JsonNode any = urls.valueStream().findFirst().orElse(gateway.path("listen_url"));
+    return (urls.has(name) ? urls.get(name) : any).asText();
   }
 
   private static List<JsonNode> entriesOf(String name, JsonNode entries) {

@@ -6,6 +6,7 @@ import dev.hookline.clients.clickhouse.ClickHouseException;
 import dev.hookline.clients.clickhouse.Literals;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.panels.TableSummary.ColumnSummary;
+import dev.hookline.panels.TableSummary.CurrentState;
 import dev.hookline.tables.typed.TypedColumn;
 import dev.hookline.tables.typed.TypedTable;
 import dev.hookline.tables.typed.TypedTables;
@@ -126,16 +127,33 @@ public final class TableSummaryReader {
                 org,
                 rows == 0 ? "" : ", the newest received " + ago(counts),
                 String.join(" and ", table.sources()));
-    String view = table.state().key().isEmpty() ? name : name + TypedTable.CURRENT;
-    String query = "SELECT * FROM %s WHERE org = %s LIMIT 10".formatted(view, Literals.of(org));
+    if (!table.state().deletedBy().isEmpty()) {
+      about += " The NULLs of deletions are not counted.";
+    }
     List<String> names = table.shownColumns().stream().map(TypedColumn::name).toList();
     List<String> types = table.shownColumns().stream().map(TypedColumn::displayType).toList();
     return new TableSummary(
         name,
         about,
         unreadable(counts),
-        query,
-        columns(names, types, counts.texts("nulls"), counts.number("states")));
+        query(name, org),
+        columns(names, types, counts.texts("nulls"), counts.number("states")),
+        null,
+        table.hasKey() ? currentState(name + TypedTable.CURRENT, table, org) : null);
+  }
+
+  private static CurrentState currentState(String view, TypedTable table, String org) {
+    return new CurrentState(
+        "%s has only the latest state of each %s%s, instead of a row for each event."
+            .formatted(
+                view,
+                String.join(" and ", table.state().key()),
+                table.state().deletedBy().isEmpty() ? "" : " that is not deleted"),
+        query(view, org));
+  }
+
+  private static String query(String view, String org) {
+    return "SELECT * FROM %s WHERE org = %s LIMIT 10".formatted(view, Literals.of(org));
   }
 
   private TableSummary derived(ResultRow table) {
@@ -177,7 +195,7 @@ public final class TableSummaryReader {
     return Sql.of(query).with("table", table.storedName()).with("types", table.typeCondition());
   }
 
-  private static List<ColumnSummary> columns(
+  static List<ColumnSummary> columns(
       List<String> names, List<String> types, List<String> nulls, long rows) {
     List<ColumnSummary> columns = new ArrayList<>();
     for (int i = 0; i < names.size(); i++) {
