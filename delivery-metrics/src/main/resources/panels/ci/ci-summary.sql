@@ -3,10 +3,13 @@
 -- chart: value
 -- about: A commit's runs from pushes, pull requests and merge queues. Scheduled runs, manual runs and Dependabot's searches for updates are only in the table of workflows. A commit fails if the last attempt of one of its runs failed. A newer run of the same workflow and event replaces an older one. The success rate leaves out the other commits with a cancelled or unfinished run. GitHub also reports a hung run as cancelled. Both times are the longest among a commit's runs. The queue time is the wait for a runner while no job ran. Without events about jobs, the time of the checks includes that wait. A service has all commits of its repositories. Each number is compared with the previous period, and a difference may be chance. A faded bar is a period that has not ended.
 WITH checked_at AS at, countIf(conclusion = 'cancelled') AS cancelled, countIf(conclusion = 'success' AND reruns > 0) AS rerun,
-    if(conclusion = 'unfinished', NULL, queued_seconds) AS wait_seconds
-SELECT
+    if(conclusion = 'unfinished', NULL, queued_seconds) AS wait_seconds,
     (at < {from:DateTime64(3, 'UTC')}) + (at < {before:DateTime64(3, 'UTC')}) AS age,
-    toDate(dateTrunc({period:String}, greatest(at, {from:DateTime64(3, 'UTC')}), {tz:String})) AS period_start,
+    toDate(dateTrunc({period:String}, greatest(at, {from:DateTime64(3, 'UTC')}), {tz:String})) AS first_day
+SELECT
+    -- The span 'earlier' only shows that there is data from before the previous period. Its numbers are incomplete.
+    if(grouping(first_day) = 0, 'period', ['total', 'before', 'earlier'][age + 1]) AS span,
+    multiIf(span = 'period', first_day, age = 0, toDate({from:DateTime64(3, 'UTC')}, {tz:String}), age = 1, toDate({before:DateTime64(3, 'UTC')}, {tz:String}), NULL) AS period_start,
     ('Checked commits', 'checked-commits', '', countIf(conclusion <> 'skipped')) AS commits,
     ('Success rate', 'success-rate', 'commit', avgOrNull(succeeded), count(succeeded),
         if(rerun > 0, concat(', ', toString(rerun), ' after a re-run'), '')
@@ -26,4 +29,6 @@ WHERE org = {org:String} AND at < {to:DateTime64(3, 'UTC')}
     AND ({repo_id:UInt64} = 0 OR repo_id = {repo_id:UInt64})
     AND ({service:String} = '' OR (source, repo_id) IN (
         SELECT source, repo_id FROM v_services WHERE org = {org:String} AND service = {service:String}))
-GROUP BY GROUPING SETS ((age), (age, period_start))
+GROUP BY GROUPING SETS ((age), (age, first_day))
+HAVING age = 0 OR span <> 'period'
+ORDER BY age, span DESC, period_start

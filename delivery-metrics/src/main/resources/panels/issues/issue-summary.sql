@@ -2,9 +2,13 @@
 -- order: 500
 -- chart: value
 -- about: The lead time runs from creation to the last resolution. All numbers leave out epics, sub-tasks, duplicates and dropped work. The cycle time is the time in progress, which only Jira reports. Each number is compared with the previous period. A team has the issues that are assigned to its current or former members. A service has the issues of its repositories and its Jira project. A difference between two periods may be chance. A faded bar is a period that has not ended.
-SELECT
+WITH
     (at < {from:DateTime64(3, 'UTC')}) + (at < {before:DateTime64(3, 'UTC')}) AS age,
-    toDate(dateTrunc({period:String}, greatest(at, {from:DateTime64(3, 'UTC')}), {tz:String})) AS period_start,
+    toDate(dateTrunc({period:String}, greatest(at, {from:DateTime64(3, 'UTC')}), {tz:String})) AS first_day
+SELECT
+    -- The span 'earlier' only shows that there is data from before the previous period. Its numbers are incomplete.
+    if(grouping(first_day) = 0, 'period', ['total', 'before', 'earlier'][age + 1]) AS span,
+    multiIf(span = 'period', first_day, age = 0, toDate({from:DateTime64(3, 'UTC')}, {tz:String}), age = 1, toDate({before:DateTime64(3, 'UTC')}, {tz:String}), NULL) AS period_start,
     ('Created issues', 'issues:created', '', countIf(NOT is_resolution)) AS created,
     ('Resolved issues', 'issues:resolved', '', countIf(is_resolution)) AS resolved,
     ('Lead time of issues', 'issue-lead-time', 'issue',
@@ -28,4 +32,6 @@ WHERE org = {org:String} AND at < {to:DateTime64(3, 'UTC')}
         SELECT a.source, a.account_id
         FROM v_accounts AS a INNER JOIN v_team_memberships AS t ON a.org = t.org AND a.person = t.person
         WHERE a.org = {org:String} AND has([t.team, 'no team'], {team:String}))))
-GROUP BY GROUPING SETS ((age), (age, period_start))
+GROUP BY GROUPING SETS ((age), (age, first_day))
+HAVING age = 0 OR span <> 'period'
+ORDER BY age, span DESC, period_start

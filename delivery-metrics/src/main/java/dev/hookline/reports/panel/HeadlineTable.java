@@ -7,7 +7,6 @@ import dev.hookline.panels.ResultTable;
 import dev.hookline.reports.panel.Headline.Measurement;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.LocalDate;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -15,9 +14,9 @@ import java.util.Map;
  * Converts the query result of a value panel (one that shows single numbers) into a {@link
  * Headline} for each metric.
  *
- * <p>The query must use {@code GROUPING SETS ((age), (age, period_start))}, which gives the totals
- * and the trend. The {@code age} column is 0 for the selected time range, 1 for the previous range,
- * and 2 for anything earlier.
+ * <p>The {@code span} column says what a row covers: {@code total} is the selected time range,
+ * {@code period} one day, week or month of it, {@code before} the previous range, and {@code
+ * earlier} anything older. The {@code period_start} column has its first day.
  *
  * <p>Every other column is one metric, and its name determines the unit. The column is a tuple of a
  * title, the name of an {@link Explanation}, a text and the value. For a count, the text is shown
@@ -33,17 +32,11 @@ final class HeadlineTable {
   private static final int OBJECTS = 4;
   private static final int REMARK = 5;
 
-  /**
-   * The {@code period_start} of the rows that cover a whole time range rather than one period.
-   * ClickHouse fills in 1970-01-01 because these rows are not grouped by that column.
-   */
-  private static final String ALL_PERIODS = LocalDate.EPOCH.toString();
-
-  private record Group(int age, String periodStart) {}
-
   private final JsonNode firstRow;
   private final PanelFilter filter;
-  private final Map<Group, JsonNode> rows = new HashMap<>();
+
+  /** The rows by their span, or by their first day if the span is a period. */
+  private final Map<String, JsonNode> rows = new HashMap<>();
 
   /**
    * Whether the selected time range is at least 95% over. Until then, counts are not compared with
@@ -55,8 +48,8 @@ final class HeadlineTable {
     this.firstRow = data.path(0);
     this.filter = filter;
     for (JsonNode row : data) {
-      rows.put(
-          new Group(row.path("age").asInt(), row.path("period_start").asText(ALL_PERIODS)), row);
+      String span = row.path("span").asText();
+      rows.put(span.equals("period") ? row.path("period_start").asText() : span, row);
     }
     Duration tolerance = Duration.between(filter.from(), filter.to()).dividedBy(20);
     this.hasRangePassed = filter.to().isBefore(now.plus(tolerance));
@@ -79,26 +72,26 @@ final class HeadlineTable {
   private Headline headline(String column) {
     ColumnUnit unit = ColumnUnit.ofColumn(column);
     JsonNode definition = firstRow.get(column);
-    Measurement current = measure(column, 0, ALL_PERIODS);
-    boolean isPreviousCovered = rows.containsKey(new Group(2, ALL_PERIODS));
+    Measurement current = measure(column, "total");
+    boolean isPreviousCovered = rows.containsKey("earlier");
     boolean isComparable = isPreviousCovered && (unit != ColumnUnit.NUMBER || hasRangePassed);
     String words = definition.get(WORDS).asText();
-    JsonNode selected = rows.get(new Group(0, ALL_PERIODS));
+    JsonNode selected = rows.get("total");
     String remark = selected == null ? "" : selected.get(column).path(REMARK).asText();
     return new Headline(
         definition.get(EXPLANATION).asText(),
         definition.get(TITLE).asText(),
         unit,
         current,
-        isComparable ? measure(column, 1, ALL_PERIODS) : Measurement.UNKNOWN,
+        isComparable ? measure(column, "before") : Measurement.UNKNOWN,
         unit == ColumnUnit.NUMBER ? words : current.describe(unit, words) + remark,
         filter.range().periods().stream()
-            .map(day -> measure(column, 0, day.toString()).value())
+            .map(day -> measure(column, day.toString()).value())
             .toList());
   }
 
-  private Measurement measure(String column, int age, String periodStart) {
-    JsonNode row = rows.get(new Group(age, periodStart));
+  private Measurement measure(String column, String spanOrDay) {
+    JsonNode row = rows.get(spanOrDay);
     if (row == null) {
       boolean isCount = ColumnUnit.ofColumn(column) == ColumnUnit.NUMBER;
       return isCount ? new Measurement(IntNode.valueOf(0), 0) : Measurement.UNKNOWN;
