@@ -63,7 +63,7 @@ record Headline(
    * {@link VerdictLookup}, keyed by metric.
    */
   List<Cell> row(Map<String, JsonNode> verdicts) {
-    JsonNode verdict = verdicts.getOrDefault(metric, MissingNode.getInstance());
+    JsonNode verdict = verdict(verdicts);
     ValueFormat scale = scale();
     Cell before = scale.cell(previous.value);
     if (verdict.hasNonNull("value")) {
@@ -87,9 +87,18 @@ record Headline(
    */
   List<Cell> cells(Map<String, JsonNode> verdicts) {
     ValueFormat scale = scale();
-    Cell finding =
-        VerdictLookup.cell(verdicts.getOrDefault(metric, MissingNode.getInstance()), scale);
+    Cell finding = VerdictLookup.cell(verdict(verdicts), scale);
     return List.of(scale.cell(current.value), Cell.of(counts), finding, Cell.trend(trend));
+  }
+
+  /**
+   * Returns this metric's verdict. Without data, it can have stalled, but is neither worse nor
+   * better.
+   */
+  private JsonNode verdict(Map<String, JsonNode> verdicts) {
+    JsonNode verdict = verdicts.getOrDefault(metric, MissingNode.getInstance());
+    boolean isShift = List.of("worse", "better").contains(verdict.path("verdict").asText());
+    return isShift && current.objects == 0 ? MissingNode.getInstance() : verdict;
   }
 
   private ValueFormat scale() {

@@ -19,7 +19,8 @@ import java.util.Map;
  */
 final class VerdictLookup {
   // If a metric has several rows, the last one wins. There is no row if the selected range ends
-  // before the shift or before the tested weeks, or if it lies in the future.
+  // before the shift or before the tested weeks, or if it lies in the future. As in the
+  // Findings panel, a service's finding does not apply under another team or repository.
   private static final String QUERY =
       """
       SELECT subject, metric, verdict, origin, previous_value, value FROM (
@@ -33,7 +34,11 @@ final class VerdictLookup {
         FROM (
           SELECT *, argMin((subject_kind, subject, since_day), position) OVER (PARTITION BY main_position) AS main
           FROM internal_findings(org = {org:String}, tz = {tz:String}))
-        WHERE kind IN ('shift', 'stall') AND since_day + (kind = 'stall') <= toDate({to:DateTime64(3, 'UTC')} - toIntervalSecond(1), {tz:String}))
+        WHERE kind IN ('shift', 'stall') AND since_day + (kind = 'stall') <= toDate({to:DateTime64(3, 'UTC')} - toIntervalSecond(1), {tz:String})
+          AND (subject_kind <> 'service' OR (
+            ({team:String} = '' OR has(if(empty(teams), ['no team'], teams), {team:String}))
+            AND ({repo_id:UInt64} = 0 OR subject IN (
+              SELECT service FROM v_services WHERE org = {org:String} AND repo_id = {repo_id:UInt64})))))
       WHERE subject_kind = {kind:String} AND {from:DateTime64(3, 'UTC')} < now()
       ORDER BY indexOf(['better', 'worse', 'stalled'], verdict)
       """;

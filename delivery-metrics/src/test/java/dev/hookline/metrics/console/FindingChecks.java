@@ -144,6 +144,17 @@ abstract class FindingChecks {
   }
 
   @Test
+  void filtersThatExcludeEachOtherShowNoFinding() {
+    compute(shift, stall);
+    for (String other : List.of("team=search", "repo=acme/hostile")) {
+      console.open("org=acme&service=acme/shop&from=9d&" + other);
+
+      assertThat(browser.texts("#panel-dora strong")).isNotEmpty();
+      assertThat(browser.texts("[data-mark], .findings h3")).as(other).isEmpty();
+    }
+  }
+
+  @Test
   void withoutAFindingThePageSaysWhatWasTested() {
     console.open("org=acme&from=5d");
     browser.awaitText(".findings", "Nothing has been tested yet");
