@@ -195,13 +195,22 @@ components:
         effects: {type: array, items: {type: string}, description: "The effects of a main finding, as short lines."}
     Where:
       type: object
-      required: [org, warnings, query, truncated, message, subjects, issues, changes, deployments, incidents, deliveries]
+      required: [org, warnings, query, truncated, message, progress, subjects, issues, changes, deployments, incidents, deliveries]
       properties:
         org: {type: string}
         warnings: {type: array, items: {type: string}, description: "What is missing, assumed or behind."}
         query: {type: string}
         truncated: {type: boolean, description: "Whether a list has more than its 50 newest matches."}
         message: {type: [string, "null"], description: "Why no change was found."}
+        progress:
+          type: [object, "null"]
+          description: "How far the searched issue is, with its children and grandchildren. Null for other searches, and for an issue without changes."
+          required: [key, title, summary, change_keys]
+          properties:
+            key: {type: string}
+            title: {type: string}
+            summary: {type: string, description: "Such as: 55 of its 60 changes are live."}
+            change_keys: {type: array, items: {type: string}}
         subjects: {type: array, items: {$ref: "#/components/schemas/Subject"}, description: "The services and teams whose name contains the text."}
         issues: {type: array, items: {$ref: "#/components/schemas/Issue"}}
         changes: {type: array, items: {$ref: "#/components/schemas/Change"}}

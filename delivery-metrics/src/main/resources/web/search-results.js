@@ -16,7 +16,7 @@ export async function searchCards(org) {
   if (!q) return ["Search", [message(HINT)]];
   const result = await get("search", { org, q, tz: parameter("tz") });
   const title = `Search: ${plain(q, 60)}`;
-  const cards = await resultCards(result, q, org);
+  const cards = resultCards(result);
   if (cards.length === 0) {
     return [title, [message(result.message ?? `Nothing matches “${q}”. ${HINT}`)]];
   }
@@ -29,19 +29,15 @@ export async function searchCards(org) {
   ];
 }
 
-async function resultCards(result, q, org) {
-  const { subjects, issues, changes, deployments, incidents, deliveries, tags } = result;
-  // A ticket's changes are complete only if the search was for exactly its key.
-  const ticket = issues.find(({ key }) => key.toLowerCase() === q.toLowerCase());
-  const ticketChanges = changes.filter(
-    (change) => ticket && change.issue_keys.includes(ticket.key),
-  );
+function resultCards(result) {
+  const { progress, subjects, issues, changes, deployments, incidents, deliveries, tags } = result;
+  const ticketChanges = changes.filter(({ key }) => progress?.change_keys.includes(key));
   const otherChanges = changes.filter((change) => !ticketChanges.includes(change));
-  const otherIssues = issues.filter((issue) => ticketChanges.length === 0 || issue !== ticket);
+  const otherIssues = issues.filter(({ key }) => key !== progress?.key);
   const section = (title, items) => items.length > 0 && itemsCard({ title, items });
   return [
     section("Services and teams", subjects.map(subjectItem)),
-    ticketChanges.length > 0 && (await issueCard(ticket, ticketChanges, tags, org)),
+    progress && issueCard(progress, ticketChanges, tags),
     section("Deliveries", deliveries.map(deliveryItem)),
     section("Changes", changeItems(otherChanges, tags)),
     section("Tickets", otherIssues.map(issueItem)),
@@ -50,13 +46,12 @@ async function resultCards(result, q, org) {
   ].filter(Boolean);
 }
 
-async function issueCard({ key, title, status }, changes, tags, org) {
-  const { answer } = await get("issue", { org, id: key, tz: parameter("tz") });
+function issueCard({ key, title, summary }, changes, tags) {
   return element(
     "section",
     { class: "card trace ticket" },
-    element("h2", {}, linked(key, `issue:${key}`), ": ", element("bdi", {}, plain(title))),
-    element("p", { class: "answer" }, `${answer} The ticket's status is ${plain(status)}.`),
+    element("h2", {}, linked(key, `issue:${key}`), title && ": ", element("bdi", {}, plain(title))),
+    element("p", { class: "answer" }, plain(summary, 600)),
     itemList(changeItems(changes, tags)),
   );
 }

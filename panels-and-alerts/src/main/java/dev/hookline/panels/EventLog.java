@@ -11,12 +11,25 @@ import dev.hookline.clients.clickhouse.Sql;
 import java.io.InputStream;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Reads the stored events and the rejected events of one organisation. */
 public final class EventLog {
   private static final int MAX_DELIVERIES = 100;
+
+  /** A UUID or a hash in hex digits, which means the same in either case. */
+  private static final Pattern HEX_ID =
+      Pattern.compile(
+          "(?i)(?<![a-z0-9])([0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}|[0-9a-f]{32,})(?![a-z0-9])");
+
+  private static final String HAS_ID =
+      """
+      (event_id IN {ids:Array(String)} OR delivery_id IN {ids:Array(String)})
+      AND ({source:String} = '' OR source = {source:String})""";
 
   // These queries read unmerged rows: v_events would merge all events of the organisation first.
   private static final String LATEST_EVENTS =
@@ -138,9 +151,33 @@ public final class EventLog {
 
   /**
    * Returns the deliveries with this event id or delivery id, stored events before rejected ones.
+   * If no id equals the text, it is read as {@code org:source:id} or {@code source:id}.
    */
-  public List<ResultRow> find(String id, int limit) {
-    return deliveries("event_id = {id:String} OR delivery_id = {id:String}", id, limit, false);
+  public List<ResultRow> find(String text, int limit) {
+    List<ResultRow> rows = find("", text, limit);
+    Matcher key =
+        Pattern.compile("(?i)(?:" + Pattern.quote(org) + ":)?([a-z0-9-]+):(.+)").matcher(text);
+    return rows.isEmpty() && key.matches()
+        ? find(key.group(1).toLowerCase(Locale.ROOT), key.group(2), limit)
+        : rows;
+  }
+
+  /**
+   * Finds an id as it is, or else with its UUIDs and hashes in lower or upper case. It lists these
+   * spellings because a comparison that ignores case could not use the skip indexes.
+   */
+  private List<ResultRow> find(String source, String id, int limit) {
+    Sql query = Sql.of(DELIVERIES).with("condition", HAS_ID).bind("source", source);
+    List<ResultRow> rows = deliveries(query.bind("ids", List.of(id)), limit, false);
+    Matcher hex = HEX_ID.matcher(id);
+    if (!rows.isEmpty() || !hex.find()) {
+      return rows;
+    }
+    List<String> spellings =
+        List.of(
+            hex.replaceAll(digits -> digits.group().toLowerCase(Locale.ROOT)),
+            hex.replaceAll(digits -> digits.group().toUpperCase(Locale.ROOT)));
+    return deliveries(query.bind("ids", spellings), limit, false);
   }
 
   /**
@@ -155,7 +192,8 @@ public final class EventLog {
     String condition =
         "event_id = substring({id:String}, position({id:String}, ':') + 1) AND source = splitByChar(':', {id:String})[1]";
     boolean showsPayloads = people == PeopleVisibility.VISIBLE;
-    List<ResultRow> rows = deliveries(condition, key, MAX_DELIVERIES, showsPayloads);
+    Sql query = Sql.of(DELIVERIES).with("condition", condition).bind("id", key);
+    List<ResultRow> rows = deliveries(query, MAX_DELIVERIES, showsPayloads);
     return rows.stream()
         .findFirst()
         .map(objectsOf)
@@ -179,8 +217,8 @@ public final class EventLog {
     };
   }
 
-  private List<ResultRow> deliveries(String condition, String id, int limit, boolean details) {
-    Sql select = Sql.of(DELIVERIES).with("condition", condition).bind("org", org).bind("id", id);
+  private List<ResultRow> deliveries(Sql query, int limit, boolean details) {
+    Sql select = query.bind("org", org);
     List<ResultRow> rows =
         ResultRow.query(clickhouse, select.bind("limit", limit).bind("details", details));
     rows.forEach(row -> ((ObjectNode) row.json()).put("summary", summary(row)));

@@ -66,6 +66,11 @@ public final class WhereCommand extends JsonCommand {
       String filter = subject.kind() + "=" + URLEncoder.encode(subject.name(), UTF_8);
       terminal.printLine("%s %s: %s&%s".formatted(subject.kind(), subject.name(), page, filter));
     }
+    SearchResult.Progress issue = result.progress();
+    if (issue != null) {
+      terminal.printLine(
+          "issue %s \"%s\": %s".formatted(issue.key(), issue.title(), issue.summary()));
+    }
     if (result.changes().isEmpty()) {
       printOtherMatches(result, terminal);
     }

@@ -5,14 +5,21 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.panels.EventLog;
+import dev.hookline.panels.PeopleVisibility;
 import dev.hookline.panels.ResultRow;
 import dev.hookline.reports.query.AsyncQuery;
 import dev.hookline.reports.trace.ChangeStatus;
 import dev.hookline.reports.trace.ChangeStatusReader;
+import dev.hookline.reports.trace.IssuePage;
+import dev.hookline.reports.trace.TracePage;
+import dev.hookline.reports.trace.TraceReader;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -94,8 +101,17 @@ public final class Search {
     var issues = AsyncQuery.start(this::issues);
     var deployments = AsyncQuery.start(() -> matches(SearchTarget.DEPLOYMENTS));
     var incidents = AsyncQuery.start(() -> matches(SearchTarget.INCIDENTS));
+    List<ResultRow> pullRequests = matches(SearchTarget.PULL_REQUESTS);
+    TraceReader pages = new TraceReader(clickhouse, org, PeopleVisibility.HIDDEN, zone, now);
+    Optional<IssuePage> issue = searchedIssue(issues.get()).flatMap(pages::issueWithChanges);
+    List<ResultRow> ofIssue =
+        issue.stream().flatMap(page -> page.changes().stream()).map(ChangeStatus::row).toList();
+    Map<String, ResultRow> changesByKey = new LinkedHashMap<>();
+    Stream.of(pullRequests, commits.get(), ofIssue)
+        .flatMap(List::stream)
+        .forEach(row -> changesByKey.putIfAbsent(row.text("change_key"), row));
     List<ResultRow> changes =
-        Stream.concat(matches(SearchTarget.PULL_REQUESTS).stream(), commits.get().stream())
+        changesByKey.values().stream()
             .sorted(Comparator.comparing((ResultRow row) -> row.time("created_at")).reversed())
             .toList();
     List<ChangeStatus> statuses =
@@ -111,9 +127,8 @@ public final class Search {
     return new SearchResult(
         query.text(),
         lists.stream().anyMatch(rows -> rows.size() > MAX_RESULTS),
-        changes.isEmpty()
-            ? whyNoChange(issues.get(), lists.stream().allMatch(List::isEmpty))
-            : null,
+        changes.isEmpty() ? whyNoChange(issue, lists.stream().allMatch(List::isEmpty)) : null,
+        ofIssue.isEmpty() ? null : progress(issue.orElseThrow(), ofIssue),
         convert(subjects.get(), SearchResult.Subject.class),
         convert(issues.get(), SearchResult.Issue.class),
         statuses.stream().map(status -> new ChangeSummary(status, zone).toResult(now)).toList(),
@@ -122,10 +137,28 @@ public final class Search {
         convert(deliveries.get(), SearchResult.Delivery.class));
   }
 
-  private @Nullable String whyNoChange(List<ResultRow> issues, boolean foundNothing) {
-    if (issues.size() == 1 && query.asksForIssue(issues.get(0).text("key"))) {
-      return "%s has the status %s. No pull request or commit names it."
-          .formatted(issues.get(0).text("key"), issues.get(0).text("status"));
+  /** Returns the searched issue key, or the key of the only issue that has the searched number. */
+  private Optional<String> searchedIssue(List<ResultRow> issues) {
+    return query.isNumber() && issues.size() == 1
+        ? Optional.of(issues.get(0).text("key"))
+        : Optional.ofNullable(query.issueKey());
+  }
+
+  private static SearchResult.Progress progress(IssuePage issue, List<ResultRow> changes) {
+    TracePage page = issue.page();
+    String status = " The ticket's status is %s.".formatted(page.status().text());
+    return new SearchResult.Progress(
+        issue.key(),
+        page.title(),
+        page.answer() + (issue.issue().exists() ? status : ""),
+        changes.stream().map(row -> row.text("change_key")).toList());
+  }
+
+  private @Nullable String whyNoChange(Optional<IssuePage> issue, boolean foundNothing) {
+    if (issue.isPresent()) {
+      TracePage page = issue.get().page();
+      return "%s has the status %s. %s"
+          .formatted(issue.get().key(), page.status().text(), page.answer());
     }
     if (!foundNothing) {
       return null;

@@ -37,8 +37,8 @@ record SearchQuery(
       "arrayExists(linked -> endsWith(linked, {number:String}) AND %s, issue_keys)"
           .formatted(isReference("linked"));
 
-  /** The maximum length of a search text, which equals the maximum length of an event id. */
-  private static final int MAX_LENGTH = 255;
+  /** The maximum length of a search text, which is that of {@code org:source:eventId}. */
+  private static final int MAX_LENGTH = 353;
 
   private static final Pattern SPACE = Pattern.compile("[\\p{Z}\\p{Cc}]+");
   private static final Pattern KEY = Pattern.compile("(?i)[a-z][a-z0-9_]{1,19}-\\d{1,10}");
@@ -128,12 +128,9 @@ record SearchQuery(
     return parameters.getOrDefault("name", "").startsWith("/");
   }
 
-  /**
-   * Returns whether the user searched for an issue by the given key or by a number, rather than by
-   * words of its title.
-   */
-  boolean asksForIssue(String key) {
-    return parameters.containsKey("number") || key.equals(issueKey());
+  /** Returns whether the text is the number of a pull request or an issue, such as {@code #12}. */
+  boolean isNumber() {
+    return parameters.containsKey("number");
   }
 
   /**

@@ -16,11 +16,13 @@ import org.jspecify.annotations.Nullable;
  * @param truncated whether a list has more matches than {@link Search#MAX_RESULTS}
  * @param message says why no change was found; null if a change was found, or if the search was for
  *     something else, such as a deployment
+ * @param progress null unless the search was for an issue that has changes
  */
 public record SearchResult(
     String query,
     boolean truncated,
     @Nullable String message,
+    @Nullable Progress progress,
     List<Subject> subjects,
     List<Issue> issues,
     List<Change> changes,
@@ -33,6 +35,14 @@ public record SearchResult(
    * team}, which is also the URL parameter with which the web page filters by the name.
    */
   public record Subject(String kind, String name) {}
+
+  /**
+   * How far an issue is, counting the changes of its children and grandchildren.
+   *
+   * @param summary as on the issue's page, such as "55 of its 60 changes are live."
+   */
+  @JsonNaming(SnakeCaseStrategy.class)
+  public record Progress(String key, String title, String summary, List<String> changeKeys) {}
 
   /** An issue, with a key such as SHOP-12 or acme/shop#12. */
   @JsonNaming(SnakeCaseStrategy.class)

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * @param isTruncated whether some children, grandchildren or changes were left out because of a row
  *     limit
  */
-record IssuePage(
+public record IssuePage(
     String key,
     ResultRow issue,
     List<ResultRow> statusChanges,
@@ -56,7 +56,7 @@ record IssuePage(
     return issues.stream().map(issue -> issue.text("issue_key")).toList();
   }
 
-  TracePage page() {
+  public TracePage page() {
     List<Section> sections = new ArrayList<>();
     if (!changes.isEmpty()) {
       sections.add(new Section("Changes", changes.stream().map(this::item).toList(), ""));

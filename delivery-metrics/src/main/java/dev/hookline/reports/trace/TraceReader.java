@@ -46,7 +46,12 @@ public final class TraceReader {
    * changes or by child issues.
    */
   public Optional<TracePage> issue(String key) {
-    return IssuePage.read(facts, key, wording).map(IssuePage::page);
+    return issueWithChanges(key).map(IssuePage::page);
+  }
+
+  /** Reads what {@link #issue} builds its page from. */
+  public Optional<IssuePage> issueWithChanges(String key) {
+    return IssuePage.read(facts, key, wording);
   }
 
   /** Reads a deployment by its {@code deployment_key}. */

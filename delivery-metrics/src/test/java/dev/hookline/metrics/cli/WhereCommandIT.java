@@ -11,6 +11,7 @@ import dev.hookline.cli.TestInstallation;
 import dev.hookline.contract.EventIdentity;
 import dev.hookline.factstore.FactStore;
 import dev.hookline.schema.MigratedDatabase;
+import dev.hookline.simulator.organisation.JiraProject.Parent;
 import dev.hookline.simulator.organisation.SimulatedOrganisation;
 import dev.hookline.simulator.organisation.SimulatedPullRequest;
 import dev.hookline.simulator.organisation.SimulatedRepository;
@@ -59,11 +60,12 @@ class WhereCommandIT {
     List<Webhook> webhooks = new ArrayList<>();
     SimulatedOrganisation team = new SimulatedOrganisation("acme", 1, webhooks::add);
     User ada = team.user("ada");
-    team.jiraProject("SHOP").titledIssue(ada, hour(0), "Gift cards", "Story", "High", null);
+    team.jiraProject("SHOP")
+        .titledIssue(ada, hour(0), "Gift cards", "Story", "High", new Parent("PLAN-1", "Pricing"));
     SimulatedRepository shop = team.repository("shop");
     SimulatedPullRequest live =
         shop.pullRequest(
-            ada, hour(1), "prices", shop.commit(ada, hour(0), "a").message("Round prices"));
+            ada, hour(1), "shop-1-prices", shop.commit(ada, hour(0), "a").message("Round prices"));
     live.review(team.user("bob"), hour(49), "approved");
     live.merge(ada, hour(50), SimulatedPullRequest.MergeMethod.SQUASH);
     shop.deploy(hour(51), "production", shop.head()).status(hour(51), "success");
@@ -101,6 +103,13 @@ class WhereCommandIT {
     assertThat(installation.output("where", "--org=umbrella", "gift"))
         .hasLineCount(1)
         .startsWith("issue SHOP-1 ");
+  }
+
+  @Test
+  void anEpicSaysHowManyOfItsChangesAreLive() {
+    assertThat(installation.output("where", "--org=umbrella", "PLAN-1"))
+        .startsWith("issue PLAN-1 \"Pricing\": Its change is live since ")
+        .contains("\nacme/shop#1 \"Round prices\": live in");
   }
 
   @Test
@@ -238,7 +247,7 @@ class WhereCommandIT {
   @Test
   void invalidArgumentsAreNamed() {
     installation.assertFails(
-        "WHAT must have 1 to 255 characters, not 256", "where", "--org=acme", "x".repeat(256));
+        "WHAT must have 1 to 353 characters, not 354", "where", "--org=acme", "x".repeat(354));
     installation.assertFails("did you mean acme?", "where", "--org=acne", "x");
   }
 

@@ -6,6 +6,8 @@ import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.testsupport.browser.Browser;
 import java.io.IOException;
+import java.util.List;
+import java.util.Locale;
 import org.junit.jupiter.api.Test;
 
 /** Tests the page of an organisation whose only source is Stripe, as part of {@link WebPageIT}. */
@@ -55,6 +57,16 @@ abstract class OwnWebhookChecks {
     browser.awaitText("#page", "Deliveries");
     browser.click(".items a");
     browser.awaitText("#trace-properties", "evt_1");
+  }
+
+  @Test
+  void theSearchFindsAnEventAsSendPrintsItOrInCapitals() {
+    String query = "SELECT min(event_id) FROM v_events WHERE org = 'traced' AND source = 'api'";
+    String uuid = console.analyst().text(query, "TSV").strip();
+    for (String text : List.of("traced:api:" + uuid, uuid.toUpperCase(Locale.ROOT))) {
+      console.open("org=traced&page=search&q=" + text);
+      assertThat(browser.texts(".items a[href*='page=event']")).as(text).hasSize(1);
+    }
   }
 
   @Test

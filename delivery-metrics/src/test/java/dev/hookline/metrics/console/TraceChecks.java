@@ -99,6 +99,16 @@ abstract class TraceChecks {
   }
 
   @Test
+  void theSearchSaysOfAnEpicWhatItsPageSays() {
+    console.open(ORG + "&page=issue&id=PLAN-1");
+    String answer = browser.texts(".answer").get(0);
+
+    console.open(ORG + "&page=search&q=https://acme.example/browse/PLAN-1");
+    assertThat(browser.texts(".ticket .answer")).containsExactly(answer);
+    assertThat(browser.texts(".ticket li .tag")).containsExactly("Live", "Reverted");
+  }
+
+  @Test
   void hostileTitlesAreShortTextOnEveryPage() throws IOException {
     console.open(ORG + "&page=search&q=onerror");
     assertHarmless();

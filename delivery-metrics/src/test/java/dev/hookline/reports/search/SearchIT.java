@@ -46,6 +46,11 @@ class SearchIT {
           ('acme', 'custom-pay', 'charge', repeat('x', 255), '', now(), now() - 40 * 86400),
           ('other', 'custom-pay', 'charge', 'evt_3', '', 0, now())""",
           """
+          INSERT INTO normalized_events (org, source, event_id) SELECT 'cased', 'shop', arrayJoin([
+            '72d3162e-cc78-11e3-81ab-4c9367dc0958', 'Msg_AAAAAAAA-0000-0000-0000-000000000001',
+            'BBBBBBBB-0000-0000-0000-000000000002', 'bbbbbbbb-0000-0000-0000-000000000002',
+            '0123456789abcdef0123456789abcdef', 'evt_aB', 'evt_ab', 'urn:order:7'])""",
+          """
           INSERT INTO rejected_events (org, source, event_id, delivery_id, reason, kafka_offset) VALUES
           ('acme', 'custom-pay', 'evt_1', 'attempt-2', 'identity_conflict', 1),
           ('acme', 'custom-pay', 'evt_2', '', 'malformed_body', 2),
@@ -76,6 +81,47 @@ class SearchIT {
         .isEqualTo("Rejected as malformed_body. The reject was dropped.");
     assertThat(find("evt_2").message()).isNull();
     assertThat(outcomes("x".repeat(255))).containsExactly("stored null");
+  }
+
+  @Test
+  void aDeliveryIsFoundWithItsOrganisationAndSource() {
+    assertThat(outcomes("acme:custom-pay:evt_1")).isEqualTo(outcomes("evt_1"));
+    assertThat(outcomes("custom-pay:evt_2")).containsExactly("rejected malformed_body");
+    assertThat(outcomes("acme:custom-pay:" + "x".repeat(255))).containsExactly("stored null");
+    assertThat(outcomes("acme:github:evt_1")).isEmpty();
+    assertThat(outcomes("other:custom-pay:evt_1")).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "72D3162E-CC78-11E3-81AB-4C9367DC0958, 72d3162e-cc78-11e3-81ab-4c9367dc0958",
+    "CASED:SHOP:72D3162E-cc78-11E3-81AB-4C9367DC0958, 72d3162e-cc78-11e3-81ab-4c9367dc0958",
+    "Msg_aaaaaaaa-0000-0000-0000-000000000001, Msg_AAAAAAAA-0000-0000-0000-000000000001",
+    "BBBBBBBB-0000-0000-0000-000000000002, BBBBBBBB-0000-0000-0000-000000000002",
+    "bbbbbbbb-0000-0000-0000-000000000002, bbbbbbbb-0000-0000-0000-000000000002",
+    "0123456789ABCDEF0123456789ABCDEF, 0123456789abcdef0123456789abcdef",
+    "evt_aB, evt_aB",
+    "evt_ab, evt_ab",
+    "evt_AB, ''",
+    "urn:order:7, urn:order:7",
+    "cased:shop:urn:order:7, urn:order:7"
+  })
+  void caseIsIgnoredOnlyInHexDigitsAndAnExactMatchWins(String text, String id) {
+    assertThat(
+            new EventLog(analyst, "cased").find(text, 10).stream().map(row -> row.text("event_id")))
+        .isEqualTo(id.isEmpty() ? List.of() : List.of(id));
+  }
+
+  @Test
+  void anEpicHasTheChangesOfItsTicketsAndTheAnswerOfItsPage() {
+    SearchResult result = find("shop-65");
+
+    assertThat(result.message()).isNull();
+    assertThat(result.progress().summary())
+        .startsWith("55 of its 60 changes are live.")
+        .startsWith(pages().issue("SHOP-65").orElseThrow().answer());
+    assertThat(result.changes()).hasSize(Search.MAX_RESULTS);
+    assertThat(result.truncated()).isTrue();
   }
 
   @Test
@@ -132,8 +178,8 @@ class SearchIT {
     ClickHouseClient writer = database.writer();
     writer.text(
         """
-        INSERT INTO normalized_events (org, event_id, delivery_id, payload_time, received_at)
-        SELECT 'large', concat('e', toString(number)), concat('d', toString(number)), now() - number * 200 AS at, at
+        INSERT INTO normalized_events (org, source, event_id, delivery_id, payload_time, received_at)
+        SELECT 'large', 'shop', lower(hex(MD5(toString(number)))), concat('d', toString(number)), now() - number * 200 AS at, at
         FROM numbers(200000) SETTINGS materialize_skip_indexes_on_insert = 0""",
         "TSV");
     for (String index : List.of("by_event_id", "by_delivery_id", "by_receipt")) {
@@ -152,6 +198,9 @@ class SearchIT {
               new EventLog(counted, "large").latest(range, "", "", PeopleVisibility.HIDDEN).rows())
           .hasSize(100);
       assertThat(proxy.rowsRead()).isBetween(1L, 50_000L);
+      String identity = "large:shop:E10ADC3949BA59ABBE56E057F20F883E";
+      assertThat(new EventLog(counted, "large").find(identity, 10)).hasSize(1);
+      assertThat(proxy.rowsRead()).isBetween(1L, 75_000L);
     }
   }
 

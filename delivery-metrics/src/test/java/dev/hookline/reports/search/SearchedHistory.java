@@ -56,8 +56,23 @@ final class SearchedHistory {
     guess();
     rename();
     waitOverAWeekend();
+    epic(jira);
     for (int i = 0; i < 51; i++) {
       open(70 + i, "Bump a library");
+    }
+  }
+
+  /** The epic SHOP-65 has the story SHOP-66, of whose 60 changes 55 are live. */
+  private void epic(JiraProject jira) {
+    jira.titledIssue(ada, hour(0), "Loyalty", "Epic", "High", null);
+    jira.titledIssue(
+        ada, hour(0), "Points", "Story", "High", new JiraProject.Parent("SHOP-65", "Loyalty"));
+    SimulatedRepository points = team.repository("points");
+    for (int i = 1; i <= 60; i++) {
+      points.push(ada, hour(i), "main", points.commit(ada, hour(i), "a").message("SHOP-66 Step"));
+      if (i == 1 || i == 55) {
+        points.deploy(hour(i), "production", points.head()).status(hour(i), "success");
+      }
     }
   }
 
