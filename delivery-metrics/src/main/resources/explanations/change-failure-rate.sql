@@ -12,6 +12,7 @@ SELECT
     toBool(d.counted AND knows_failures) AS counted,
     ifNull(d.why_not, if(knows_failures, '', 'no source of failures')) AS why_not,
     concat('deployment:', deployment_key) AS link,
+    failed AS is_failure,
     url,
     entity_id
 FROM internal_dora_deployments(

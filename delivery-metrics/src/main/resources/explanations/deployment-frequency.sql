@@ -10,6 +10,7 @@ SELECT
     d.counted AS counted,
     ifNull(d.why_not, '') AS why_not,
     concat('deployment:', deployment_key) AS link,
+    failed AS is_failure,
     url,
     entity_id
 FROM internal_dora_deployments(

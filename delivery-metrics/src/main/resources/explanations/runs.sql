@@ -5,7 +5,8 @@
 SELECT
     finished_at AS at,
     concat(repo_name, ' ', workflow) AS object,
-    concat(branch, if(attempt > 1, concat(', attempt ', toString(attempt)), '')) AS title,
+    concat(branch, if(attempt > 1, concat(', attempt ', toString(attempt)), ''), if(is_failure, concat(': ', conclusion), '')) AS title,
+    conclusion IN ('failure', 'timed_out', 'startup_failure') AS is_failure,
     toNullable(toFloat64(1)) AS value,
     true AS counted,
     '' AS why_not,
@@ -19,5 +20,4 @@ WHERE org = {org:String}
     AND ({repo_id:UInt64} = 0 OR repo_id = {repo_id:UInt64})
     AND ({service:String} = '' OR (source, repo_id) IN (
         SELECT source, repo_id FROM v_services WHERE org = {org:String} AND service = {service:String}))
-    AND ({series:String} = '' OR {series:String} = multiIf(
-        conclusion = 'success', 'succeeded', conclusion IN ('failure', 'timed_out', 'startup_failure'), 'failed', 'others'))
+    AND ({series:String} = '' OR {series:String} = multiIf(conclusion = 'success', 'succeeded', is_failure, 'failed', 'others'))

@@ -63,11 +63,21 @@ function cellOf({ columns }, row, name) {
 }
 
 async function explanation() {
-  const { title, about, filter, total, notCounted, candidates, table, sql } = await get("explain", {
-    name: parameter("explain"),
-    ...dialogFilters(),
-    ...parameters("at", "series"),
-  });
+  const request = { name: parameter("explain"), ...dialogFilters(), ...parameters("at", "series") };
+  const result = await get("explain", request);
+  const { title, about, filter, total, notCounted, candidates, table, order, sql } = result;
+  const isCut = table.rows.length < candidates;
+  const problem = element("div", { role: "alert" });
+  async function allRows() {
+    problem.replaceChildren();
+    if (!isCut) return table;
+    try {
+      const { rows } = (await get("explain", { ...request, all: "true" })).table;
+      return { ...table, rows };
+    } catch (error) {
+      problem.replaceChildren(element("p", { class: "note" }, `No CSV file. ${error.message}`));
+    }
+  }
   const entity = table.columns.findIndex(({ name }) => name === "entity_id");
   table.columns[entity].label = "events";
   function eventsLink(row, i) {
@@ -88,10 +98,11 @@ async function explanation() {
       {},
       about,
       notCounted && ` Not counted: ${notCounted}.`,
-      table.rows.length < candidates &&
-        ` Listed: ${table.rows.length} of ${candidates}, the highest values first.`,
+      isCut && ` Listed: ${table.rows.length} of ${candidates}, ${order}.`,
     ),
-    candidates > 0 && element("div", { class: "actions" }, csvButton(table, title), sqlLink(sql)),
+    candidates > 0 &&
+      element("div", { class: "actions" }, csvButton(table, title, allRows), sqlLink(sql)),
+    problem,
     candidates > 0 && tableView(table, "Candidates", eventsLink),
   ];
 }

@@ -46,15 +46,20 @@ function csv(table) {
   return `\ufeff${lines.map((values) => `${values.map(field).join(",")}\r\n`).join("")}`;
 }
 
-/** Creates the button that downloads a table. The file is named after the title. */
-export function csvButton(table, title) {
+/**
+ * Creates the button that downloads a table. The file is named after the title. If the page has only
+ * some of the rows, load() returns the whole table, or nothing if it fails.
+ */
+export function csvButton(table, title, load = () => table) {
   const button = element(
     "button",
     { type: "button", class: "csv", "aria-label": `Download CSV: ${title}` },
     "CSV",
   );
-  button.addEventListener("click", () => {
-    const href = URL.createObjectURL(new Blob([csv(table)], { type: "text/csv;charset=utf-8" }));
+  button.addEventListener("click", async () => {
+    const whole = await load();
+    if (!whole) return;
+    const href = URL.createObjectURL(new Blob([csv(whole)], { type: "text/csv;charset=utf-8" }));
     const name = title
       .toLowerCase()
       .replace(/[^\p{L}\d]+/gu, "-")

@@ -45,6 +45,9 @@ public final class ExplainCommand extends JsonCommand {
               + " ${DEFAULT-VALUE}.")
   private int limit;
 
+  @Option(names = "--all", description = "List every object, or fail if there are over 10,000.")
+  private boolean all;
+
   @Option(
       names = "--series",
       defaultValue = "",
@@ -75,7 +78,7 @@ public final class ExplainCommand extends JsonCommand {
       PanelFilter panelFilter = filter.load(installation, "", explanation.parameters());
       ExplanationResult result =
           new PanelReader(installation.analyst(), PeopleVisibility.VISIBLE)
-              .explain(explanation, panelFilter, series, limit);
+              .explain(explanation, panelFilter, series, all ? PanelReader.ALL_ROWS : limit);
       terminal.printLine(result.title() + ": " + result.total());
       result.table().notes().forEach(terminal::printLine);
       if (!result.notCounted().isEmpty()) {
@@ -86,8 +89,8 @@ public final class ExplainCommand extends JsonCommand {
       terminal.printTable(TextTable.of(result.table()), "nothing to count");
       if (result.table().rows().size() < result.candidates()) {
         terminal.print(
-            "\n%d of %d; --limit lists more"
-                .formatted(result.table().rows().size(), result.candidates()));
+            "\n%d of %d, %s; --limit or --all lists more"
+                .formatted(result.table().rows().size(), result.candidates(), result.order()));
       }
       terminal.result(
           result

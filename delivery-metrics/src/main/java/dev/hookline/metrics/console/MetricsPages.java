@@ -141,7 +141,7 @@ public final class MetricsPages implements ConsolePlugin {
             request.named(Panels.explanations()),
             filter(request),
             request.optional("series"),
-            MAX_CANDIDATES);
+            request.optional("all").isEmpty() ? MAX_CANDIDATES : PanelReader.ALL_ROWS);
   }
 
   private static SearchAnswer search(ApiRequest request) {

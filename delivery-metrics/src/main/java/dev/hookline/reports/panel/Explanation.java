@@ -14,9 +14,10 @@ import java.util.Set;
  * <p>The query must return the columns {@code at}, {@code object} (such as acme/shop#12), {@code
  * title}, {@code value}, {@code counted}, {@code why_not}, {@code link}, {@code url} and {@code
  * entity_id}. The optional {@code is_guess} column marks a change whose link to its deployment is a
- * guess. If the unit is working time, the query must also return {@code calendar_seconds}. If the
- * user selects a series, such as {@code coding}, the result also shows the {@code coding_seconds}
- * column, provided that the query has one.
+ * guess, and the optional {@code is_failure} column marks the rows to list first. If the unit is
+ * working time, the query must also return {@code calendar_seconds}. If the user selects a series,
+ * such as {@code coding}, the result also shows the {@code coding_seconds} column, provided that
+ * the query has one.
  *
  * <p>The query takes the parameters of a {@link Panel}, except for {@code period} and {@code tz}.
  * It may also take a {@code series} parameter, which is the selected column or bar of the panel
@@ -74,8 +75,9 @@ public record Explanation(
 
   /**
    * Returns the SQL that aggregates this explanation's rows into one. Its columns are {@code
-   * total}, {@code p80}, {@code p90}, {@code counted_rows}, {@code calendar_median} (only set for
-   * working time) and {@code reasons}, which counts the excluded rows by reason.
+   * total}, {@code p80}, {@code p90}, {@code counted_rows}, {@code all_rows}, {@code
+   * calendar_median} (only set for working time) and {@code reasons}, which counts the excluded
+   * rows by reason.
    */
   public String totalSql() {
     return """
@@ -83,6 +85,7 @@ public record Explanation(
             quantileExactInclusiveIf(0.8)(value, counted) AS p80,
             quantileExactInclusiveIf(0.9)(value, counted) AS p90,
             countIf(counted) AS counted_rows,
+            count() AS all_rows,
             sumMap(map(why_not, toUInt64(NOT counted))) AS reasons,
             quantileExactInclusiveIf(0.5)(%s, counted) AS calendar_median
         FROM (%s)"""
@@ -91,15 +94,19 @@ public record Explanation(
   }
 
   /**
-   * Returns the SQL that lists this explanation's rows: those that count for the metric first, then
-   * by descending value. Its {@code limit} parameter applies separately to the counted and the
-   * excluded rows.
+   * Returns the SQL that lists this explanation's rows: those that count for the metric first, and
+   * among them the failures, then by descending value. Its {@code limit} parameter applies
+   * separately to the counted and the excluded rows.
    */
   public String candidatesSql() {
     return """
         SELECT * FROM (%s)
-        ORDER BY counted DESC, value DESC, at DESC, entity_id LIMIT {limit:UInt32} BY counted"""
-        .formatted(sql);
+        ORDER BY counted DESC, %svalue DESC, at DESC, entity_id LIMIT {limit:UInt32} BY counted"""
+        .formatted(sql, marksFailures() ? "is_failure DESC, " : "");
+  }
+
+  boolean marksFailures() {
+    return sql.contains(" AS is_failure");
   }
 
   /** Returns whether the series selects the 80th or 90th percentile instead of the median. */

@@ -24,7 +24,8 @@ import java.util.Map;
  * @param notCounted the number of excluded candidates by reason, such as {@code 22 bot, 10 draft};
  *     empty if all count
  * @param candidates the total number of candidates, which may exceed the rows of the table
- * @param table one row per candidate: the counted ones first, then by descending value
+ * @param table one row per candidate: the counted ones first
+ * @param order which rows come first within the counted and the excluded ones, in words
  * @param sql the query that computes the value, for the SQL editor
  */
 public record ExplanationResult(
@@ -35,6 +36,7 @@ public record ExplanationResult(
     String notCounted,
     long candidates,
     ResultTable table,
+    String order,
     String sql) {
 
   private static final String GUESS =
@@ -43,12 +45,10 @@ public record ExplanationResult(
   /** Combines the results of {@link Explanation#totalSql} and {@link Explanation#candidatesSql}. */
   static ExplanationResult of(
       Explanation explanation, PanelFilter filter, String series, JsonNode total, JsonNode rows) {
-    long candidates = total.path("counted_rows").asLong();
     List<String> reasons = new ArrayList<>();
     for (Map.Entry<String, JsonNode> reason : total.path("reasons").properties()) {
       if (!reason.getKey().isEmpty()) {
         reasons.add(reason.getValue().asText() + " " + reason.getKey());
-        candidates += reason.getValue().asLong();
       }
     }
     boolean isOfSeries = !series.isEmpty() && explanation.parameters().contains("series");
@@ -61,8 +61,9 @@ public record ExplanationResult(
         filter.toString(),
         total(explanation, series, total),
         String.join(", ", reasons),
-        candidates,
+        total.path("all_rows").asLong(),
         table(explanation, series, rows, filter.zone()),
+        explanation.marksFailures() ? "the failures first" : "the highest values first",
         SqlEditor.query(title + ": " + filter, query));
   }
 
@@ -76,6 +77,7 @@ public record ExplanationResult(
         notCounted,
         candidates,
         new ResultTable(table.columns(), table.rows(), notes),
+        order,
         sql);
   }
 

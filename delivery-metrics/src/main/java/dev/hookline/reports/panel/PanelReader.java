@@ -3,8 +3,10 @@ package dev.hookline.reports.panel;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.panels.Cell;
 import dev.hookline.panels.EventLog;
 import dev.hookline.panels.Panel;
+import dev.hookline.panels.ParameterException;
 import dev.hookline.panels.PeopleVisibility;
 import dev.hookline.panels.ResultTable;
 import dev.hookline.panels.ResultTable.Column;
@@ -21,6 +23,9 @@ import java.util.function.Supplier;
  * request. A failed query throws a {@link dev.hookline.clients.clickhouse.ClickHouseException}.
  */
 public record PanelReader(ClickHouseClient clickhouse, PeopleVisibility people) {
+
+  /** The limit with which {@link #explain} lists every candidate, or else fails. */
+  public static final int ALL_ROWS = Integer.MAX_VALUE;
 
   // This query reads unmerged rows: v_events would merge all events of the organisation first.
   private static final String EVENTS =
@@ -113,10 +118,19 @@ public record PanelReader(ClickHouseClient clickhouse, PeopleVisibility people) 
    *
    * @param series the selected column or bar of the panel; empty for all
    * @param limit the maximum number of rows, applied separately to counted and excluded candidates
+   * @throws ParameterException if the limit is {@link #ALL_ROWS}, and there are more than {@link
+   *     ClickHouseClient#MAX_ROWS}
    */
   public ExplanationResult explain(
       Explanation explanation, PanelFilter filter, String series, int limit) {
-    Sql total = filter.bind(explanation.totalSql()).bind("series", series);
+    JsonNode total =
+        clickhouse.query(filter.bind(explanation.totalSql()).bind("series", series)).at("/data/0");
+    long rows = total.path("all_rows").asLong();
+    if (limit == ALL_ROWS && rows > ClickHouseClient.MAX_ROWS) {
+      throw new ParameterException(
+          "The list has %s, and the limit is %s. Choose a shorter time range or a filter, or use \"Open in SQL\" on the web page."
+              .formatted(Cell.count(rows, "row"), Cell.count(ClickHouseClient.MAX_ROWS, "row")));
+    }
     Sql candidates =
         filter.bind(explanation.candidatesSql()).bind("series", series).bind("limit", limit);
     ExplanationResult result =
@@ -124,7 +138,7 @@ public record PanelReader(ClickHouseClient clickhouse, PeopleVisibility people) 
             explanation,
             filter.reducedTo(explanation.parameters()),
             series,
-            clickhouse.query(total).at("/data/0"),
+            total,
             clickhouse.query(candidates).path("data"));
     return DoraMetric.of(explanation)
         .filter(metric -> series.isEmpty())

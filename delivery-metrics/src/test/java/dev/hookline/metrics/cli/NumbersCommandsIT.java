@@ -79,6 +79,15 @@ class NumbersCommandsIT {
   }
 
   @Test
+  void aShortenedExplanationSaysSoAndAllListsEveryRow() {
+    assertThat(run("explain", "deployment-frequency", "--org=wayne", "--limit=1").out())
+        .contains("the failures first; --limit or --all lists more");
+    assertThat(run("explain", "deployment-frequency", "--org=wayne", "--limit=1", "--all").out())
+        .contains("orders", "search")
+        .doesNotContain("lists more");
+  }
+
+  @Test
   void aPanelIsATable() {
     CommandRun run = run("panel", "event-types", "--org", "acme");
     assertThat(run.err()).isEmpty();

@@ -3,6 +3,7 @@ package dev.hookline.metrics.console;
 import static dev.hookline.console.ConsoleBrowser.HTML;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.panels.Cell;
 import dev.hookline.panels.Panel;
 import dev.hookline.panels.PanelHeader;
@@ -10,10 +11,12 @@ import dev.hookline.panels.PeopleVisibility;
 import dev.hookline.panels.ResultTable;
 import dev.hookline.reports.panel.PanelReader;
 import dev.hookline.reports.panel.Panels;
+import dev.hookline.reports.testing.TraceHistory;
 import dev.hookline.testsupport.browser.Browser;
 import java.io.IOException;
 import java.time.DayOfWeek;
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -161,6 +164,53 @@ abstract class PanelChecks {
 
     browser.evaluate("fetch = realFetch; document.querySelector('.not-loaded button').click()");
     browser.awaitText("#panel-dora .values", "Lead time");
+  }
+
+  @Test
+  void eachRowOfOpenInSqlHasItsPeriod() {
+    console.open("org=acme&page=search");
+    LocalDate from = LocalDate.parse(console.to()).minusDays(14);
+    String sqlOf =
+        "import('./api.js').then(api => api.get('panel', { org: 'acme', name: '%s', from: '%s', to: '%s', period: 'day' }))"
+            + ".then(answer => answer.sql)";
+    for (Panel panel : Panels.all().values()) {
+      if (panel.parameters().contains("before")) {
+        String sql = browser.evaluate(sqlOf.formatted(panel.name(), from, console.to())).asText();
+        List<String> periods =
+            console
+                .analyst()
+                .query(Sql.of(sql))
+                .path("data")
+                .valueStream()
+                .map(row -> row.path("span").asText() + " " + row.path("period_start").asText())
+                .toList();
+
+        List<String> expected =
+            new ArrayList<>(
+                List.of("total " + from, "before " + from.minusDays(14), "earlier null"));
+        from.datesUntil(from.plusDays(14)).forEach(day -> expected.add("period " + day));
+        assertThat(periods).as(panel.name()).contains("total " + from).isSubsetOf(expected);
+        if (panel.chart().equals(Panels.VALUE_CHART)) {
+          assertThat(periods).as(panel.name()).doesNotHaveDuplicates().hasSizeGreaterThan(3);
+        }
+      }
+    }
+  }
+
+  @Test
+  void aLongExplanationListsItsFailuresFirstAndDownloadsEveryRow() throws IOException {
+    console.open("org=" + TraceHistory.ORG + "&page=search&explain=runs");
+    browser.awaitText("dialog[open] .total", "203");
+
+    assertThat(console.download("dialog .csv", "hookline-run-attempts.csv")).hasLineCount(1 + 203);
+    List<String> rows = browser.texts("dialog tbody tr");
+    assertThat(rows).hasSize(200);
+    assertThat(rows.subList(0, 21)).allMatch(row -> row.contains(": failure"));
+    assertThat(browser.texts("dialog").get(0)).contains("Listed: 200 of 203, the failures first.");
+
+    browser.evaluate("fetch = async () => new Response('Too many rows.', { status: 400 })");
+    browser.click("dialog .csv");
+    browser.awaitText("dialog [role=alert]", "Too many rows.");
   }
 
   private void ratesHaveCounts() {

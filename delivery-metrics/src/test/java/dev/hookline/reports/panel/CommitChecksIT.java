@@ -9,6 +9,8 @@ import dev.hookline.panels.ResultTable;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.testsupport.junit.ServersExtension;
+import java.time.Instant;
+import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -60,6 +62,20 @@ class CommitChecksIT {
     client = MigratedDatabase.empty(SERVERS.clickHouse()).writer();
     client.text(RUNS, "TSV");
     client.text(REPEATED_RUNS, "TSV");
+  }
+
+  @Test
+  void aFailedCommitIsListedFirst() {
+    PanelFilter filter =
+        PanelFilter.of(
+            "acme", Instant.parse("2026-02-01T00:00:00Z"), Instant.parse("2026-03-01T00:00:00Z"));
+    for (String metric : List.of("success-rate", "checked-commits")) {
+      ExplanationResult result =
+          new PanelReader(client, PeopleVisibility.HIDDEN)
+              .explain(Panels.explanations().get(metric), filter, "", 1);
+
+      assertThat(result.table().rows().get(0).get(0).text()).as(metric).isEqualTo("@failed");
+    }
   }
 
   @Test

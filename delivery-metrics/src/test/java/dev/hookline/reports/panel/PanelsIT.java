@@ -1,6 +1,7 @@
 package dev.hookline.reports.panel;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
@@ -228,6 +229,26 @@ class PanelsIT {
     assertThat(rows("findings", filter))
         .extracting(row -> texts(row, "subject", "since_day", "tested_series", "small_series"))
         .containsExactly(List.of("s7", "2026-02-02", "1", "1"));
+  }
+
+  @Test
+  void aMetricWithoutDataHasNoShift() {
+    PanelFilter filter = filter("large", "service", "s7", "from", "2026-03-02", "to", "2026-03-09");
+
+    assertThat(texts(rows("dora", filter).get(1), "value", "verdict")).containsExactly("–", "");
+  }
+
+  @Test
+  void anExplanationListsAllRowsOrRefuses() {
+    Explanation deployments = Panels.explanations().get("deployment-frequency");
+    ResultTable all =
+        reader.explain(deployments, filter("large"), "", PanelReader.ALL_ROWS).table();
+
+    assertThat(all.rows()).hasSize(28 * 300);
+    assertThat(all.toJson().at("/rows/0/object").asText()).as("the only failure").isEqualTo("s8");
+    PanelFilter longer = filter("large", "from", "2025-12-01");
+    assertThatThrownBy(() -> reader.explain(deployments, longer, "", PanelReader.ALL_ROWS))
+        .hasMessageContainingAll("18,000 rows", "limit is 10,000 rows", "shorter time range");
   }
 
   @Test
