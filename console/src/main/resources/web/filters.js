@@ -154,7 +154,7 @@ function applyDays() {
 /** Reports invalid days only once the user is done, because a half-typed date is often invalid. */
 function finishDays() {
   typedUrl = null;
-  setText(daysProblem, daysError() && `${daysError()} The page shows the days in its heading.`);
+  setText(daysProblem, daysError() && `${daysError()} The page shows the last valid range.`);
 }
 
 form.addEventListener("focusout", ({ target, relatedTarget }) => {

@@ -57,7 +57,7 @@ function notes({ source, idWarning, timeWarning, conflicts }) {
 
 function connectHint(org) {
   const [connect, help] = [`SOURCE ${org}`, "--help"].map((end) => code(`hookline connect ${end}`));
-  const text = ["To connect another source, run ", connect, ". ", help, " lists the sources."];
+  const text = ["To connect another source, run ", connect, ". For the list, run ", help, "."];
   return element("p", { class: "hint" }, text);
 }
 
