@@ -1,12 +1,11 @@
 package dev.hookline.cli;
 
+import dev.hookline.config.ConfFolders;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -63,19 +62,14 @@ public record CliContext(
         stream(FileDescriptor.err));
   }
 
-  /**
-   * Returns the path of a settings file, such as {@code worker.yaml}. The file may not exist.
-   *
-   * <p>The file is looked up in the data directory's {@code conf} if that directory exists, and
-   * otherwise in the shipped {@code conf}. The two are not mixed, because the files refer to each
-   * other. As an exception, a {@code conf} that contains only {@code tables} overrides only the
-   * shipped {@code tables}.
-   */
+  /** Returns the data directory's {@code conf} and the shipped one. */
+  public ConfFolders conf() {
+    return new ConfFolders(home.resolve("conf"), root.resolve("conf"));
+  }
+
+  /** Returns the path of a settings file, such as {@code worker.yaml}. The file may not exist. */
   public Path conf(String name) {
-    Path own = home.resolve("conf");
-    boolean hasOnlyTables = Arrays.equals(own.toFile().list(), new String[] {"tables"});
-    boolean isOwn = hasOnlyTables ? name.equals("tables") : Files.isDirectory(own);
-    return (isOwn ? own : root.resolve("conf")).resolve(name);
+    return conf().file(name);
   }
 
   /** Returns a terminal that writes to {@link #out} and {@link #err}, in text or JSON mode. */

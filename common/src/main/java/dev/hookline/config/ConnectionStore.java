@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * Stores the settings of each connected sender, such as its webhook secrets. {@code hookline
@@ -85,21 +84,51 @@ public record ConnectionStore(Path directory) {
     if (!Files.isDirectory(directory)) {
       return List.of();
     }
-    try (Stream<Path> files = Files.list(directory)) {
-      return files
-          .sorted()
-          .map(file -> file.getFileName().toString().split("\\.", -1))
-          .filter(parts -> parts.length == 3 && parts[2].equals("yaml"))
-          .map(parts -> new Key(parts[0], parts[1]))
-          .toList();
+    return list().files(FolderListing.YAML).stream()
+        .map(file -> FolderListing.name(file).split("\\.", -1))
+        .filter(parts -> parts.length == 2)
+        .map(parts -> new Key(parts[0], parts[1]))
+        .distinct()
+        .toList();
+  }
+
+  /** Throws a {@link SettingException} if a connection has two files. */
+  public void requireOneFile(Key key) {
+    list().requireUnique(file(key, "yaml"), FolderListing.YAML);
+  }
+
+  /** Returns the files that are not read although they look like settings, as a.b.yaml.txt. */
+  public List<Path> misnamedFiles() {
+    return list().entries().stream()
+        .filter(
+            file ->
+                file.getFileName().toString().matches("(?i)[^.#].*\\.(ya?ml|json|txt)(\\.\\w+)?"))
+        .filter(
+            file -> !file.getFileName().toString().matches("(?i)[^.]+\\.[^.]+\\.ya?ml|readme.txt"))
+        .toList();
+  }
+
+  private FolderListing list() {
+    try {
+      return FolderListing.read(List.of(directory));
     } catch (IOException e) {
       throw new SettingException(VARIABLE, directory + " cannot be read (" + e + ")");
     }
   }
 
-  /** Returns the path {@code ORG.SOURCE.extension}. Pass {@code yaml} for the settings file. */
+  /**
+   * Returns the path {@code ORG.SOURCE.extension}. Pass {@code yaml} for the settings file, which
+   * may also exist as {@code .yml} or in capitals.
+   */
   public Path file(Key key, String extension) {
-    return directory.resolve(key.org() + "." + key.source() + "." + extension);
+    Path usual = directory.resolve(key.org() + "." + key.source() + "." + extension);
+    if (!extension.equals("yaml") || Files.exists(usual) || !Files.isDirectory(directory)) {
+      return usual;
+    }
+    return list().files(FolderListing.YAML).stream()
+        .filter(file -> FolderListing.name(file).equals(FolderListing.name(usual)))
+        .findFirst()
+        .orElse(usual);
   }
 
   /**

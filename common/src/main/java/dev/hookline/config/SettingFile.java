@@ -14,7 +14,7 @@ final class SettingFile {
   private SettingFile() {}
 
   /**
-   * Reads the whole file.
+   * Reads the whole file, without a byte order mark.
    *
    * @param setting the setting that holds the file's path, for error messages; empty if there is
    *     none
@@ -25,11 +25,16 @@ final class SettingFile {
       if (Files.size(file) > MAX_BYTES) {
         throw new SettingException(setting, file + " is larger than 1 MiB; check the path");
       }
-      return Files.readString(file);
+      String text = Files.readString(file);
+      if (text.indexOf(0) >= 0) {
+        throw new CharacterCodingException(); // UTF-16 without a byte order mark
+      }
+      return text.startsWith("\uFEFF") ? text.substring(1) : text;
     } catch (NoSuchFileException e) {
       throw new SettingException(setting, file + " does not exist; check the path");
     } catch (CharacterCodingException e) {
-      throw new SettingException(setting, file + " is not UTF-8 text; check the path");
+      throw new SettingException(
+          setting, file + " is not UTF-8 text; save it with the encoding UTF-8");
     } catch (IOException e) {
       throw new SettingException(
           setting, file + " cannot be read (" + e + "); check the path and permissions");

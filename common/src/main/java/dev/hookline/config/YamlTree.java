@@ -40,6 +40,7 @@ final class YamlTree {
   /** Parses YAML text, and throws a {@link SettingException} if it is invalid. */
   YamlTree(String yaml) {
     this.yaml = yaml;
+    Typography.check(yaml);
     try (YAMLParser parser = YAML.createParser(yaml)) {
       root = parser.nextToken() == null ? Binder.NOT_SET : node("", parser);
       if (parser.nextToken() != null) {

@@ -178,7 +178,7 @@ class SettingsTest {
           new String[] {
             "a key that is a list", "[servers]: k", "line 1: cannot be used: Expected a field name"
           },
-          new String[] {"a null character", "servers: k\0", "special characters are not allowed"});
+          new String[] {"a control character", "servers: k\1", "special characters are not allowed"});
 
   @ParameterizedTest(name = "{0}")
   @FieldSource("HOSTILE")
@@ -198,7 +198,47 @@ class SettingsTest {
                             SettingException.class,
                             () -> Settings.load(file, Example.class, Map.of())))
                     .hasMessageStartingWith(file + " ")
-                    .hasMessageContaining("; check the path"));
+                    .hasMessageContaining(
+                        file.equals(latin) ? "; save it with" : "; check the path"));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          a:_b~c: d           | line 1: has a no-break
+          a:~__b: c           | line 2: has a no-break
+          a: b~c: d_~         | line 2: has a no-break
+          a: b~_~c: d         | line 2: has a no-break
+          a:~  - “email”      | line 2: has a typographic quote
+          a: [b, data.‘c’]    | line 1: has a typographic quote
+          a: „b: c“           | line 1: has a typographic quote
+          """)
+  void namesACharacterThatOnlyLooksLikeASpaceOrAQuote(String yaml, String message)
+      throws IOException {
+    assertThat(errorMessage(yaml.replace('~', '\n').replace('_', '\u00a0'), Map.of()))
+        .contains(message);
+  }
+
+  @Test
+  void typographyIsKeptInQuotesCommentsAndProse() throws IOException {
+    Path file = directory.resolve("prose.yaml");
+    Files.writeString(file, "a: '“b\u00a0c”' # “d”\u00a0\ne: Ann’s “big” day\n");
+    Map<String, Object> values = Settings.read(file, keys -> keys);
+    assertThat(values).isEqualTo(Map.of("a", "“b\u00a0c”", "e", "Ann’s “big” day"));
+  }
+
+  @Test
+  void utf16WithoutAByteOrderMarkIsNamed() throws IOException {
+    assertThat(errorMessage("a\0:\0 \0b\0", Map.of())).contains("is not UTF-8 text; save it");
+  }
+
+  @Test
+  void aByteOrderMarkIsNoPartOfASecret() throws IOException {
+    Path file = Files.writeString(directory.resolve("secret"), "\uFEFFabc\r\n");
+    assertThat(SettingFile.readValue("", file)).isEqualTo("abc");
   }
 
   @Test

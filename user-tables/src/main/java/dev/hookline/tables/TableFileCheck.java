@@ -1,12 +1,12 @@
 package dev.hookline.tables;
 
 import dev.hookline.clients.HooklineException;
+import dev.hookline.config.FolderListing;
 import dev.hookline.config.SettingException;
 import dev.hookline.config.Settings;
 import dev.hookline.tables.aggregate.RollupFile;
 import dev.hookline.tables.typed.TypedTableFile;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,19 +21,17 @@ public final class TableFileCheck {
   private TableFileCheck() {}
 
   /** Returns a line for each invalid file. A missing folder has none. */
-  public static List<String> problems(Path directory) {
-    if (!Files.isDirectory(directory)) {
-      return List.of();
-    }
-    List<Path> files;
+  public static List<String> problems(List<Path> folders) {
+    FolderListing listing;
     try {
-      files = TableFolder.read(directory).files("(ya?ml|sql)");
+      listing = FolderListing.read(folders);
     } catch (IOException e) {
-      return List.of(directory + " cannot be read (" + e + "); check its permissions");
+      return List.of("the folder of the tables cannot be read (" + e + "); check its permissions");
     }
     List<String> problems = new ArrayList<>();
-    for (Path file : files) {
+    for (Path file : listing.files(TableFolder.EXTENSIONS)) {
       try {
+        listing.requireUnique(file, TableFolder.EXTENSIONS);
         load(file);
       } catch (SettingException e) {
         problems.add(e.getMessage());
@@ -47,7 +45,7 @@ public final class TableFileCheck {
   private static void load(Path file) {
     var unused = TableFolder.tableName(file);
     // A failed draft leaves an empty file, which is an error only if its table exists.
-    if (file.toString().endsWith(".sql") || file.toFile().length() == 0) {
+    if (file.toString().matches("(?is).*\\.sql") || FolderListing.isBlank(file)) {
       return;
     }
     Class<? extends Record> type =

@@ -3,34 +3,31 @@ package dev.hookline.tables;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.hookline.clients.HooklineException;
+import dev.hookline.config.FolderListing;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.regex.Pattern;
 
 /**
- * The folder with the files of the users' tables.
+ * The folders with the files of the users' tables.
  *
- * @param path absolute and normalized
- * @param entries all its entries, sorted by name
+ * @param paths absolute and normalized; the last takes precedence
  */
-public record TableFolder(Path path, List<Path> entries) {
+public record TableFolder(List<Path> paths, FolderListing listing) {
+
+  static final String EXTENSIONS = FolderListing.YAML + "|sql";
 
   private static final String NAME = "[a-z][a-z0-9_]{0,63}";
 
-  static TableFolder read(Path path) throws IOException {
-    try (Stream<Path> listing = Files.list(path)) {
-      return new TableFolder(path, listing.sorted().toList());
-    }
+  static TableFolder read(List<Path> paths) throws IOException {
+    return new TableFolder(paths, FolderListing.read(paths));
   }
 
-  /** Returns the files whose extension matches a regular expression, except hidden ones. */
-  List<Path> files(String extension) {
-    return entries.stream()
-        .filter(file -> file.getFileName().toString().matches("[^.].*\\." + extension))
-        .toList();
+  /** Returns whether a derived table has a file. */
+  public boolean hasQuery(String table) {
+    return listing.files("sql").stream().map(FolderListing::name).anyMatch(table::equals);
   }
 
   /** Returns whether a YAML file has a rollup's keys. Whoever loads the file reports its errors. */
@@ -44,7 +41,7 @@ public record TableFolder(Path path, List<Path> entries) {
   }
 
   static String tableName(Path file) {
-    String name = file.getFileName().toString().replaceFirst("\\.\\w+$", "");
+    String name = FolderListing.name(file);
     if (!name.matches(NAME)) {
       throw HooklineException.error("the name must match " + NAME);
     }
@@ -61,11 +58,19 @@ public record TableFolder(Path path, List<Path> entries) {
    *
    * @param file from which the table was created; an empty string if that is unknown
    */
-  public Optional<String> reasonToKeep(String file) {
-    if (!file.isEmpty() && !path.equals(Path.of(file).getParent())) {
+  public Optional<String> reasonToKeep(String table, String file) {
+    List<Path> folders = file.isEmpty() ? paths : List.of(Path.of(file).resolveSibling(""));
+    if (!paths.containsAll(folders)) {
       return Optional.of(", which comes from another folder: " + file);
     }
-    return entries.isEmpty()
+    for (Path entry : listing.entries()) {
+      String name = entry.getFileName().toString();
+      if (name.matches("(?i)" + Pattern.quote(table) + "([. ].*[^~])?")
+          && !name.matches(Pattern.quote(table) + "\\.(?i)(" + EXTENSIONS + ")")) {
+        return Optional.of(", because " + entry + " may be its file; rename or delete that");
+      }
+    }
+    return listing.entries().stream().noneMatch(entry -> folders.contains(entry.getParent()))
         ? Optional.of(": the folder is empty, like a failed mount; add a README")
         : Optional.empty();
   }

@@ -3,8 +3,10 @@ package dev.hookline.tables;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.ClickHouseException;
+import dev.hookline.config.FolderListing;
 import dev.hookline.config.SettingException;
 import dev.hookline.config.Settings;
+import dev.hookline.tables.aggregate.AggregateCatalog;
 import dev.hookline.tables.aggregate.AggregateMigrator;
 import dev.hookline.tables.aggregate.RollupFile;
 import dev.hookline.tables.derived.DerivedTable;
@@ -51,23 +53,34 @@ public final class UserTableMigrator {
     this.report = report;
   }
 
+  /** Applies the files of one folder. */
+  public boolean apply(Path directory, String cluster) {
+    return apply(List.of(directory), cluster);
+  }
+
   /**
    * Applies the files. It throws no exception, because the users' tables must stop nothing else.
    *
+   * @param directories a file replaces the one of its name in an earlier directory
    * @param cluster on which the typed tables are replicated; empty for one server
    * @return false if it has reported an error
    */
-  public boolean apply(Path directory, String cluster) {
+  public boolean apply(List<Path> directories, String cluster) {
     hasFailed = false;
     refused.clear();
-    Path path = directory.toAbsolutePath().normalize();
+    List<Path> paths = directories.stream().map(one -> one.toAbsolutePath().normalize()).toList();
+    Path path = paths.get(paths.size() - 1);
     TypedTableMigrator typed = new TypedTableMigrator(client, cluster, report);
     DerivedTableMigrator derived = new DerivedTableMigrator(client, report);
     AggregateMigrator aggregates = new AggregateMigrator(client, cluster, report);
     try {
       typed.upgrade();
-      if (Files.isDirectory(path)) {
-        TableFolder folder = TableFolder.read(path);
+      if (paths.stream().anyMatch(Files::isDirectory)) {
+        TableFolder folder = TableFolder.read(paths);
+        for (Path file : folder.listing().others(TableFolder.EXTENSIONS)) {
+          report.accept(
+              "warning: " + file + " is not read, because it does not end in .yaml, .yml or .sql");
+        }
         derived.dropObsolete(folder);
         Map<String, Path> files = yamlFiles(folder);
         aggregates.dropRollupsExcept(files.keySet(), folder);
@@ -84,7 +97,10 @@ public final class UserTableMigrator {
       // The demo has a folder of its own, so the refusals of other folders stay unless they moved.
       RefusedFiles.update(
           client,
-          file -> file.startsWith(path) || Files.exists(path.resolve(file.getFileName())),
+          file ->
+              paths.stream()
+                  .anyMatch(
+                      one -> file.startsWith(one) || Files.exists(one.resolve(file.getFileName()))),
           refused);
     } catch (HooklineException e) {
       reportError("the outcome could not be recorded for 'hookline status': " + reason(e));
@@ -94,14 +110,8 @@ public final class UserTableMigrator {
 
   private Map<String, Path> yamlFiles(TableFolder folder) {
     Map<String, Path> files = new LinkedHashMap<>();
-    for (Path file : folder.files("ya?ml")) {
-      attempt(
-          file,
-          () -> {
-            if (files.putIfAbsent(TableFolder.tableName(file), file) != null) {
-              throw HooklineException.error("another file has the same name; rename it");
-            }
-          });
+    for (Path file : folder.listing().files(FolderListing.YAML)) {
+      attempt(file, () -> files.putIfAbsent(TableFolder.tableName(file), file));
     }
     return files;
   }
@@ -112,15 +122,18 @@ public final class UserTableMigrator {
     Map<String, Path> rollups = new LinkedHashMap<>();
     files.forEach(
         (name, file) -> {
-          if (TableFolder.isRollup(file)) {
-            rollups.put(name, file);
-          } else if (!isFailedDraft(name, file)) {
-            attempt(
-                file,
-                () ->
-                    migrator.apply(
-                        name, Settings.load(file, TypedTableFile.class, Map.of()), file));
-          }
+          attempt(
+              file,
+              () -> {
+                folder.listing().requireUnique(file, FolderListing.YAML);
+                if (TableFolder.isRollup(file)) {
+                  rollups.put(name, file);
+                } else if (FolderListing.isBlank(file)) {
+                  reportEmpty(name, file);
+                } else {
+                  migrator.apply(name, Settings.load(file, TypedTableFile.class, Map.of()), file);
+                }
+              });
         });
     TypedTables.list(client).stream()
         .filter(table -> !files.containsKey(table.name()))
@@ -129,10 +142,12 @@ public final class UserTableMigrator {
   }
 
   /** A redirection such as "table draft > NAME.yaml" leaves an empty file if it fails. */
-  private boolean isFailedDraft(String name, Path file) {
-    return Files.isRegularFile(file)
-        && file.toFile().length() == 0
-        && TypedTables.list(client).stream().noneMatch(table -> table.name().equals(name));
+  private void reportEmpty(String name, Path file) {
+    if (TypedTables.list(client).stream().anyMatch(table -> table.name().equals(name))
+        || AggregateCatalog.list(client).stream().anyMatch(rollup -> rollup.name().equals(name))) {
+      throw HooklineException.error("it is empty, but its table exists");
+    }
+    report.accept("warning: " + file + " is empty, so it defines no table");
   }
 
   private void applyAggregates(
@@ -202,10 +217,11 @@ public final class UserTableMigrator {
   }
 
   private void applyDerivedTables(TableFolder folder, DerivedTableMigrator migrator) {
-    for (Path file : folder.files("sql")) {
+    for (Path file : folder.listing().files("sql")) {
       try {
+        folder.listing().requireUnique(file, "sql");
         migrator.apply(TableFolder.tableName(file), file);
-      } catch (IOException | HooklineException e) {
+      } catch (IOException | SettingException | HooklineException e) {
         refuse(file, file.toString(), e);
       }
     }

@@ -69,7 +69,7 @@ class UserTableMigratorIT {
     assertThat(apply()).containsExactly("replaced hookline_own.paid");
     assertThat(read("paid")).isEqualTo("acme\t4\t${a} %s");
 
-    Files.move(folder.resolve("paid.sql"), folder.resolve("paid.txt"));
+    Files.move(folder.resolve("paid.sql"), folder.resolve("README.md"));
     assertThat(apply()).containsExactly("dropped hookline_own.paid, which has no file");
     assertThat(tables()).isEmpty();
   }
@@ -145,6 +145,38 @@ class UserTableMigratorIT {
     Files.delete(folder.resolve("paid.sql"));
     assertThat(apply()).singleElement().asString().contains("folder is empty");
     assertThat(read("paid")).isEqualTo("7");
+  }
+
+  @Test
+  void anExtensionCountsInAnyCaseAndARenamedFileLosesNoTable() throws IOException {
+    String typed = "{source: github, columns: {n: {path: n, type: Int64}}}";
+    Files.move(folder.resolve("paid.sql"), folder.resolve("paid.SQL"));
+    Path upper = Files.writeString(folder.resolve("upper.YAML"), typed);
+    for (String clutter : List.of("README.md", ".DS_Store", "..data", "paid.sql~")) {
+      Files.writeString(folder.resolve(clutter), "x");
+    }
+    try {
+      assertThat(String.join("\n", apply()))
+          .contains("created hookline_own.upper")
+          .doesNotContain("dropped", "warning", "error");
+
+      Path twin = Files.writeString(folder.resolve("upper.yml"), typed);
+      assertThat(apply()).singleElement().asString().contains("upper.YAML", "upper.yml");
+
+      Files.delete(twin);
+      Files.move(upper, folder.resolve("upper.yaml.txt"));
+      Files.move(folder.resolve("paid.SQL"), folder.resolve("paid.txt"));
+      Files.writeString(folder.resolve("draft.yaml"), "\n");
+      assertThat(String.join("\n", apply()))
+          .contains("upper.yaml.txt is not read", "paid.txt is not read", "draft.yaml is empty")
+          .contains("kept hookline_own.upper", "kept hookline_own.paid")
+          .doesNotContain("DROP");
+      assertThat(read("paid")).isEqualTo("7");
+      assertThat(refused()).isEmpty();
+    } finally {
+      run(Password.WRITER, "DROP TABLE IF EXISTS typed_upper SYNC");
+      run(Password.MIGRATION, "DROP VIEW IF EXISTS hookline_own.upper");
+    }
   }
 
   @Test

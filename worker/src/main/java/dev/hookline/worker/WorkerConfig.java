@@ -8,6 +8,7 @@ import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.ClickHouseConfig;
 import dev.hookline.clients.kafka.KafkaConfig;
 import dev.hookline.clients.progress.CatchUp;
+import dev.hookline.config.ConfFolders;
 import dev.hookline.config.HostCheck;
 import dev.hookline.config.Setting;
 import dev.hookline.config.SettingException;
@@ -163,12 +164,16 @@ public record WorkerConfig(
    */
   public static WorkerConfig load(Path file, Map<String, String> environment) {
     WorkerConfig config = Settings.load(file, WorkerConfig.class, environment);
-    config.destinations.keySet().forEach(config.alerts()::template);
+    config.destinations.keySet().forEach(config.alerts(environment)::template);
     return config;
   }
 
-  /** Returns the settings that rules need. */
+  /** Returns the settings that rules need, with the folders of the stack that runs this process. */
   public AlertConfig alerts() {
-    return new AlertConfig(rules, applicationRules, destinations);
+    return alerts(System.getenv());
+  }
+
+  private AlertConfig alerts(Map<String, String> environment) {
+    return new AlertConfig(rules, applicationRules, destinations, ConfFolders.of(environment));
   }
 }

@@ -1,9 +1,11 @@
 package dev.hookline.worker;
 
+import dev.hookline.alerts.AlertConfig;
 import dev.hookline.config.HostCheck;
 import dev.hookline.outbox.OutboxException;
 import dev.hookline.server.HttpServers;
 import dev.hookline.watermark.Watermark;
+import dev.hookline.worker.rule.RuleRunner;
 import io.javalin.Javalin;
 import io.javalin.config.JavalinConfig;
 import io.micrometer.core.instrument.Gauge;
@@ -17,10 +19,8 @@ import java.util.function.Supplier;
 
 /** The routes of the worker: its health, watermark, tasks, metrics and alerts. */
 final class WorkerRoutes {
-  private static final Map<String, Object> ALERTS_ARE_OFF =
-      Map.of(
-          "problem",
-          "Alerts are off. Start the stack with “hookline up --with outbox”, or set the worker's outbox.url.");
+  private static final String ALERTS_ARE_OFF =
+      "Alerts are off. Start the stack with “hookline up --with outbox”, or set the worker's outbox.url.";
 
   private final Supplier<List<TaskStatus>> tasks;
   private final Supplier<Watermark> watermark;
@@ -51,17 +51,27 @@ final class WorkerRoutes {
         new HostCheck(config.allowedHosts()),
         this::readinessError,
         this::metrics,
-        this::addRoutes);
+        javalin -> addRoutes(javalin, config.alerts()));
   }
 
-  private void addRoutes(JavalinConfig javalin) {
+  private void addRoutes(JavalinConfig javalin, AlertConfig alerts) {
     javalin.routes.get("/tasks", request -> request.json(tasks.get()));
     javalin.routes.get(
         "/watermark",
         request -> request.contentType("application/json").result(watermark.get().toJson()));
     javalin.routes.get(
         "/alerts",
-        request -> request.json(outbox.map(OutboxReport::alerts).orElse(ALERTS_ARE_OFF)));
+        request ->
+            request.json(
+                outbox
+                    .map(OutboxReport::alerts)
+                    .orElseGet(
+                        () ->
+                            Map.of(
+                                "problem",
+                                ALERTS_ARE_OFF,
+                                "rules",
+                                RuleRunner.withoutOutbox(alerts)))));
     javalin.routes.exception(
         OutboxException.class,
         (e, request) ->

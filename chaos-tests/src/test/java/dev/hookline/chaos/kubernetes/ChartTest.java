@@ -150,7 +150,7 @@ class ChartTest {
     return FileCheck.run(
             Optional.of(ServerFiles.in(hook.files, Checkout.dist())),
             Optional.empty(),
-            hook.files.resolve("tables"),
+            List.of(hook.files.resolve("tables")),
             hook.environment)
         .fatal();
   }

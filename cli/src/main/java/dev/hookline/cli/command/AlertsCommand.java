@@ -11,17 +11,21 @@ import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.config.FolderListing;
 import dev.hookline.outbox.Message;
 import dev.hookline.status.WorkerProbe;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
@@ -50,9 +54,6 @@ public final class AlertsCommand extends InstallationCommand {
             .orElseThrow(
                 () -> HooklineException.error("the installation has no worker; set its 'worker'"));
     JsonNode alerts = new WorkerProbe(worker).alerts();
-    if (alerts.has("problem")) {
-      throw HooklineException.error(alerts.get("problem").asText());
-    }
     Terminal terminal = context.terminal(false);
     for (JsonNode rule : alerts.path("rules")) {
       terminal.printLine(
@@ -61,6 +62,9 @@ public final class AlertsCommand extends InstallationCommand {
                   rule.path("rule").asText(),
                   rule.path("state").asText(),
                   rule.path("detail").asText()));
+    }
+    if (alerts.has("problem")) {
+      throw HooklineException.error(alerts.get("problem").asText());
     }
     return ExitCode.OK;
   }
@@ -95,9 +99,10 @@ public final class AlertsCommand extends InstallationCommand {
     Instant now = Instant.now();
     Instant from = AuditCommand.parseSince(since, now);
     Installation installation = installationOption.load(context);
+    Map<String, String> environment = new HashMap<>(context.environment());
+    environment.putAll(context.conf().variables());
     AlertConfig config =
-        AlertConfig.load(
-            settings == null ? context.conf("worker.yaml") : settings, context.environment());
+        AlertConfig.load(settings == null ? context.conf("worker.yaml") : settings, environment);
     AlertRule rule = AlertRule.read(find(name, config));
     Terminal terminal = context.terminal(false);
     ClickHouseClient clickhouse = installation.auditor();
@@ -151,10 +156,16 @@ public final class AlertsCommand extends InstallationCommand {
   }
 
   private static Path find(String name, AlertConfig config) throws IOException {
-    List<Path> rules = Files.isDirectory(config.rules()) ? config.ruleFiles() : List.of();
+    List<Path> rules;
+    try {
+      rules = config.ruleFiles().active();
+    } catch (NoSuchFileException e) {
+      rules = List.of();
+    }
     List<String> known = rules.stream().map(file -> file.getFileName().toString()).toList();
-    if (known.contains(name + ".sql")) {
-      return rules.get(known.indexOf(name + ".sql"));
+    int index = rules.stream().map(FolderListing::name).toList().indexOf(name);
+    if (index >= 0) {
+      return rules.get(index);
     }
     if (Files.isRegularFile(Path.of(name))) {
       return Path.of(name);
@@ -162,7 +173,7 @@ public final class AlertsCommand extends InstallationCommand {
     if (known.contains(name)) {
       return rules.get(known.indexOf(name));
     }
-    throw HooklineException.error("no rule '%s'; %s has %s".formatted(name, config.rules(), known));
+    throw HooklineException.error("no rule '%s'; the rules are %s".formatted(name, known));
   }
 
   private static void print(Terminal terminal, Message message, boolean withBody) {

@@ -81,8 +81,12 @@ public final class MigrateCommand extends JsonCommand {
           FileCheck.run(
               Optional.ofNullable(settings).map(folder -> ServerFiles.in(folder, context.dist())),
               installation.connectionStore().map(ConnectionStore::new),
-              installation.tables(),
+              installation.tableFolders(),
               context.environment());
+      installation
+          .connectionStore()
+          .map(ConnectionStore::new)
+          .ifPresent(store -> FileCheck.warnOfMisnamed(store.misnamedFiles(), terminal::log));
       MigrationCheck.require(installation, files, terminal::log);
       done.addAll(InstallationMigrator.apply(installation).changes());
       hasAllTables = installation.applyTables(done::add);

@@ -99,7 +99,7 @@ public final class RecoverCommand extends JsonCommand {
         FileCheck.run(
             Optional.empty(),
             installation.connectionStore().map(ConnectionStore::new),
-            installation.tables(),
+            installation.tableFolders(),
             context.environment());
     MigrationCheck.require(installation, files, terminal::log);
     InstallationMigrator.apply(installation).changes().forEach(terminal::log);

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.cli.Terminal;
+import dev.hookline.clients.HooklineException;
 import dev.hookline.config.Settings;
 import dev.hookline.provider.custom.CustomSources;
 import dev.hookline.provider.custom.SourceDescription;
@@ -38,8 +39,12 @@ final class ConnectCustomCommand extends ConnectSenderCommand {
 
   @Override
   String source() {
-    return CustomSources.PREFIX
-        + file.getFileName().toString().replaceAll("^custom-|\\.ya?ml$", "");
+    String name = file.getFileName().toString().replaceAll("^custom-|(?i)\\.ya?ml$", "");
+    if (name.contains(".")) {
+      throw HooklineException.error(
+          file + " must have the extension .yaml or .yml, and no other dot in its name");
+    }
+    return CustomSources.PREFIX + name;
   }
 
   @Override

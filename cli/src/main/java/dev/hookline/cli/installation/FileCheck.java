@@ -1,8 +1,8 @@
 package dev.hookline.cli.installation;
 
 import dev.hookline.alerts.AlertConfig;
-import dev.hookline.alerts.AlertRule;
 import dev.hookline.alerts.RuleException;
+import dev.hookline.alerts.RuleFiles;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.config.ConnectionStore;
 import dev.hookline.config.RemovedSettings;
@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /** Loads the users' files as the processes will, and collects the first error of each file. */
 public final class FileCheck {
@@ -43,7 +44,7 @@ public final class FileCheck {
   public static FileCheck run(
       Optional<ServerFiles> servers,
       Optional<ConnectionStore> connections,
-      Path tables,
+      List<Path> tables,
       Map<String, String> environment) {
     FileCheck check = new FileCheck(environment);
     check.fatal.addAll(RemovedSettings.problemsIn(environment));
@@ -53,6 +54,16 @@ public final class FileCheck {
     check.isolated.addAll(TableFileCheck.problems(tables));
     check.isolated.removeAll(check.fatal);
     return check;
+  }
+
+  /** Names files that look like settings, but are not read. */
+  public static void warnOfMisnamed(List<Path> files, Consumer<String> log) {
+    files.forEach(
+        file ->
+            log.accept(
+                "warning: "
+                    + file
+                    + " is not read; settings are in NAME.yaml, such as worker.yaml or ORG.SOURCE.yaml"));
   }
 
   /** Returns the errors with which a process must not start. */
@@ -103,8 +114,9 @@ public final class FileCheck {
       return;
     }
     try {
-      for (Path rule : AlertConfig.load(worker, environment).ruleFiles()) {
-        attempt(isolated, () -> AlertRule.read(rule));
+      RuleFiles rules = AlertConfig.load(worker, environment).ruleFiles();
+      for (Path rule : rules.active()) {
+        attempt(isolated, () -> rules.read(rule));
       }
     } catch (IOException e) {
       isolated.add("the directory of the alert rules cannot be read (" + e + "); check " + worker);
@@ -113,6 +125,7 @@ public final class FileCheck {
 
   private void loadConnections(ConnectionStore store) {
     for (ConnectionStore.Key key : store.keys()) {
+      attempt(fatal, () -> store.requireOneFile(key));
       attempt(fatal, () -> store.webhook(key));
       attempt(fatal, () -> store.read(key, ConnectedSecrets.DESCRIPTION, SourceDescription.class));
       attempt(

@@ -38,9 +38,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * The addresses and credentials of a running Hookline, with factory methods for clients of its
@@ -54,6 +56,7 @@ import java.util.function.Consumer;
  *     Kafka each record that only one broker may have
  * @param flink the REST API of each JobManager
  * @param tables the directory with the definitions of the user's tables
+ * @param shippedTables a second such directory, whose files those in {@code tables} replace
  * @param backup where ClickHouse stores its backups
  * @param erasure where erasures of personal data are recorded outside ClickHouse
  * @param worker the worker's URL, which serves {@code /readyz}
@@ -72,6 +75,7 @@ public record Installation(
     @Setting(example = "http://127.0.0.1:8082") Urls flink,
     ClickHouse clickhouse,
     @Setting("tables") Path tables,
+    Optional<Path> shippedTables,
     BackupConfig backup,
     ErasureConfig erasure,
     Optional<URI> worker,
@@ -270,8 +274,14 @@ public record Installation(
     return migrationClient()
         .map(
             client ->
-                new UserTableMigrator(client, report).apply(tables, clickhouse.cluster.orElse("")))
+                new UserTableMigrator(client, report)
+                    .apply(tableFolders(), clickhouse.cluster.orElse("")))
         .orElse(true);
+  }
+
+  /** Returns the directories of the tables' files, of which the last takes precedence. */
+  public List<Path> tableFolders() {
+    return Stream.concat(shippedTables.stream(), Stream.of(tables)).distinct().toList();
   }
 
   /** Returns a ClickHouse client for the migration user, or empty if its password is not set. */

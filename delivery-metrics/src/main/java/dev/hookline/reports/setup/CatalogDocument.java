@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import dev.hookline.config.SettingException;
 import dev.hookline.config.Settings;
+import dev.hookline.contract.EventIdentity;
 import dev.hookline.facts.catalog.Catalog;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -43,6 +44,11 @@ public record CatalogDocument(String organisation, JsonNode json) {
             throw new IllegalArgumentException(
                 "organisation is missing; set it to the name in your webhooks' URL, such as acme."
                     + " A file replaces the whole catalog, so start from 'hookline catalog show ORG' if you have one");
+          }
+          if (!EventIdentity.isOrg(name)) {
+            throw new IllegalArgumentException(
+                "organisation must be the name in your webhooks' URL, of a-z, 0-9, _ and -; got '%s'"
+                    .formatted(name));
           }
           return new CatalogDocument(name, JSON.valueToTree(values));
         });

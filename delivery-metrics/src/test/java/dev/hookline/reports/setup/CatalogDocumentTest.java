@@ -108,6 +108,7 @@ class CatalogDocumentTest {
           """
           {organisation: a, deployments: [{by: push}]} | line 1: deployments[0].by must be one of
           production: [live] | organisation is missing; set it to
+          organisation: Acme | line 1: organisation must be
           [acme] | has no keys
           {organisation: a, organisation: b} | line 1: cannot be used: Duplicate field
           """)

@@ -109,7 +109,7 @@ public final class AggregateMigrator {
       // The demo creates its rollup from a folder of its own.
       boolean isOfDemo = TableFolder.isOfDemo(view.file());
       if (view.isRollup() && !names.contains(view.name()) && !isOfDemo) {
-        Optional<String> reason = folder.reasonToKeep(view.file());
+        Optional<String> reason = folder.reasonToKeep(view.name(), view.file());
         if (reason.isEmpty()) {
           execute("DROP VIEW IF EXISTS " + qualified(view));
         }

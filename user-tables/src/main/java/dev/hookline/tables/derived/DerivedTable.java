@@ -54,7 +54,7 @@ public record DerivedTable(
                   extract('(CANCELLED)' || exception, '(?s).*[(]([A-Z_]{4,})[)]')) AS error,
               toInt32OrZero(extract(exception, 'Code: ([0-9]+)')) AS error_code
           FROM system.view_refreshes WHERE database = {own:String}) AS refreshes USING (name)
-      WHERE endsWith(file, '/' || replaceRegexpOne(name, '^_new_', '') || '.sql') ORDER BY name""";
+      WHERE endsWith(lower(file), '/' || replaceRegexpOne(name, '^_new_', '') || '.sql') ORDER BY name""";
 
   /** Returns the tables. Without the optional grants for derived tables, there are none. */
   public static List<DerivedTable> list(ClickHouseClient client) {

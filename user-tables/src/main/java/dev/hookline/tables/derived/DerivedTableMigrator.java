@@ -58,10 +58,10 @@ public final class DerivedTableMigrator {
   /** Drops the tables whose file was deleted, and what a killed run has left. */
   public void dropObsolete(TableFolder folder) {
     for (DerivedTable table : DerivedTable.listWithStaging(client)) {
-      if (folder.entries().contains(folder.path().resolve(table.name() + ".sql"))) {
+      if (folder.hasQuery(table.name())) {
         continue;
       }
-      Optional<String> reason = folder.reasonToKeep(table.file());
+      Optional<String> reason = folder.reasonToKeep(table.name(), table.file());
       if (reason.isPresent() && !table.isStaging()) {
         report.accept("kept " + table.view() + reason.get());
       } else {
@@ -149,6 +149,7 @@ public final class DerivedTableMigrator {
   private String definition(Path file) throws IOException {
     require(Files.size(file) <= MAX_FILE_BYTES, "it is over 32 KiB; shorten it");
     String text = Files.readString(file).replace("\uFEFF", "");
+    require(!text.isBlank(), "it is empty; write a SELECT into it, or delete it");
     Matcher every = EVERY.matcher(text);
     require(every.find(), "'every' must be 1 to 999 s, min, h or d; write '-- every: 5min'");
     // ClickHouse prints one statement with balanced brackets, which cannot end the view's query.

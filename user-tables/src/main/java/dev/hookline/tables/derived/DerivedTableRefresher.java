@@ -36,7 +36,7 @@ public final class DerivedTableRefresher {
       WHERE database = {own:String} AND NOT ifNull(last_success_time BETWEEN since AND now() + 1, false)
           AND uuid IN (
               SELECT uuid FROM system.tables WHERE database = {own:String} AND startsWith(comment, 'Managed by hookline migrate: ')
-                  AND position(comment, '/' || replaceRegexpOne(name, '^_new_', '') || '.sql') > 0)
+                  AND positionCaseInsensitive(comment, '/' || replaceRegexpOne(name, '^_new_', '') || '.sql') > 0)
       ORDER BY name""";
 
   private static final String READING_PAYLOADS =

@@ -147,7 +147,7 @@ public final class TypedTableMigrator {
       return;
     }
     String view = views.qualified(table.name());
-    Optional<String> reason = file.flatMap(folder::reasonToKeep);
+    Optional<String> reason = file.flatMap(path -> folder.reasonToKeep(table.name(), path));
     if (reason.isPresent()) {
       report.accept("kept " + view + reason.get());
       return;

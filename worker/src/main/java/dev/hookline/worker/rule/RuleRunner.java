@@ -1,8 +1,10 @@
 package dev.hookline.worker.rule;
 
+import dev.hookline.alerts.AlertConfig;
 import dev.hookline.alerts.AlertRule;
 import dev.hookline.alerts.DestinationConfig;
 import dev.hookline.alerts.RuleException;
+import dev.hookline.alerts.RuleFiles;
 import dev.hookline.alerts.RuleQuery;
 import dev.hookline.application.UpdateInProgressException;
 import dev.hookline.clients.changes.FeedPosition;
@@ -34,6 +36,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -63,6 +66,7 @@ public final class RuleRunner implements PeriodicTask {
       """;
 
   private final WorkerConfig config;
+  private final AlertConfig alerts;
   private final Outbox outbox;
   private final ClickHouseClient clickhouse;
   private final SharedFeed feed;
@@ -85,6 +89,7 @@ public final class RuleRunner implements PeriodicTask {
   /** Creates a runner without connecting to any server. */
   public RuleRunner(WorkerConfig config, Outbox outbox, SharedFeed feed, WatermarkReader stages) {
     this.config = config;
+    alerts = config.alerts();
     this.outbox = outbox;
     clickhouse = config.clickhouse().auditor();
     this.feed = feed;
@@ -100,13 +105,13 @@ public final class RuleRunner implements PeriodicTask {
     Map<Path, RuleStatus> latest = new LinkedHashMap<>();
     Round round = new Round();
     try {
-      for (Path file : config.alerts().ruleFiles()) {
-        latest.put(file, round.run(file));
+      RuleFiles files = alerts.ruleFiles();
+      for (Path file : files.active()) {
+        latest.put(file, round.run(files, file));
       }
-    } catch (IOException e) {
-      latest.put(
-          config.rules(),
-          new RuleStatus("all rules", "broken", "cannot read the directory " + e.getMessage()));
+      files.off().forEach((file, reason) -> latest.put(file, off(file, reason)));
+    } catch (IOException | SettingException e) {
+      latest.put(config.rules(), unreadable(e));
     }
     latest.forEach(
         (file, status) -> {
@@ -119,6 +124,27 @@ public final class RuleRunner implements PeriodicTask {
     lastInputs.keySet().retainAll(queries.values());
     lastCompleteRuns.keySet().retainAll(queries.values());
     statuses = latest;
+  }
+
+  /** Returns the status of each rule in a worker that has no outbox, and so runs none. */
+  public static List<RuleStatus> withoutOutbox(AlertConfig alerts) {
+    try {
+      RuleFiles files = alerts.ruleFiles();
+      return Stream.concat(files.active().stream(), files.off().keySet().stream())
+          .map(file -> off(file, files.off().getOrDefault(file, "needs the outbox")))
+          .toList();
+    } catch (IOException | SettingException e) {
+      return List.of(unreadable(e));
+    }
+  }
+
+  private static RuleStatus off(Path file, String reason) {
+    return new RuleStatus(
+        file.getFileName().toString().replaceFirst("(?i)\\.sql$", ""), "off", reason);
+  }
+
+  private static RuleStatus unreadable(Exception e) {
+    return new RuleStatus("all rules", "broken", "cannot read the directory " + e.getMessage());
   }
 
   /** Returns the status of the last run of each rule. Thread-safe. */
@@ -138,10 +164,10 @@ public final class RuleRunner implements PeriodicTask {
     private boolean isUpgrading;
     private @Nullable Map<String, String> incomplete;
 
-    RuleStatus run(Path file) {
+    RuleStatus run(RuleFiles files, Path file) {
       String name = file.getFileName().toString();
       try {
-        AlertRule rule = AlertRule.read(file);
+        AlertRule rule = files.read(file);
         name = rule.name();
         rule.require("rule", names.add(name), "is also the name in another file; change one");
         DestinationConfig destination = config.destinations().get(rule.destination());
@@ -149,7 +175,7 @@ public final class RuleRunner implements PeriodicTask {
         boolean isValidated =
             queries.containsKey(file) && queries.get(file).rule().sql().equals(rule.sql());
         if (!isValidated && (isOn || rule.offHint().isEmpty())) {
-          queries.put(file, new RuleQuery(rule, config.alerts(), clickhouse));
+          queries.put(file, new RuleQuery(rule, alerts, clickhouse));
         }
         return isOn ? runForEachOrganisation(file) : stop(rule);
       } catch (RuleException | SettingException e) {

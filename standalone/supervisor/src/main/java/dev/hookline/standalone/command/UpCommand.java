@@ -5,10 +5,12 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.cli.CliContext;
 import dev.hookline.cli.Terminal;
 import dev.hookline.cli.command.ContextCommand;
+import dev.hookline.cli.installation.FileCheck;
 import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.flink.FlinkResult;
+import dev.hookline.config.ConnectionStore;
 import dev.hookline.standalone.servers.DataDirectory;
 import dev.hookline.standalone.servers.Password;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
@@ -81,6 +83,8 @@ public final class UpCommand extends ContextCommand implements Callable<Integer>
       context = context.with(StackSettings.WITH, String.join(",", with));
     }
     Terminal terminal = context.terminal(json);
+    FileCheck.warnOfMisnamed(context.conf().misnamedFiles(), terminal::log);
+    FileCheck.warnOfMisnamed(ConnectionStore.in(context.home()).misnamedFiles(), terminal::log);
     StackDirectory home = new StackDirectory(context.home());
     Path gatewayConfig = config == null ? defaultConfig() : config;
     Optional<StackState> running =
@@ -117,7 +121,9 @@ public final class UpCommand extends ContextCommand implements Callable<Integer>
 
   private Path defaultConfig() {
     Path gatewayYaml = context.conf("gateway.yaml");
-    return Files.exists(gatewayYaml) ? gatewayYaml : context.conf("demo.yaml");
+    boolean isLeftOut =
+        context.conf().isWholeCopy() && !gatewayYaml.startsWith(context.conf().own());
+    return Files.exists(gatewayYaml) && !isLeftOut ? gatewayYaml : context.conf("demo.yaml");
   }
 
   /**

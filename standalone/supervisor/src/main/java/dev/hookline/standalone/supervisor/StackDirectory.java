@@ -115,15 +115,15 @@ public record StackDirectory(Path directory) {
 
   /**
    * Copies {@code conf/tables} from the release archive into the data directory, unless the data
-   * directory already contains {@code conf}. Users edit the copy, because the archive may be
-   * read-only and is replaced by an upgrade.
+   * directory already has that folder. Users edit the copy, because the archive may be read-only
+   * and is replaced by an upgrade.
    *
    * <p>The archive that ran here before takes precedence, because 0.3.0 read the users' tables from
    * there.
    */
   void copyTablesOfArchive(Path archive) {
     Path conf = directory.resolve("conf");
-    if (Files.exists(conf)) {
+    if (Files.exists(conf.resolve("tables"))) {
       return;
     }
     Stream.concat(state().map(StackState::dist).map(Path::of).stream(), Stream.of(archive))
@@ -141,7 +141,8 @@ public record StackDirectory(Path directory) {
       for (Path file : files.filter(Files::isRegularFile).toList()) {
         DurableFile.write(own.resolve(file.getFileName()), Files.readAllBytes(file));
       }
-      Files.move(draft, conf);
+      Files.move(own, Files.createDirectories(conf).resolve("tables"));
+      Files.delete(draft);
     } catch (IOException e) {
       throw HooklineException.error("cannot copy " + tables + " to " + conf + ": " + e, e);
     }

@@ -252,7 +252,7 @@ public final class StackSettings {
                 new ServerFiles(
                     gatewayConfig, workerConfig(), consoleConfig(), jobConfig(), jobJar())),
             Optional.of(ConnectionStore.in(context.home())),
-            context.conf("tables"),
+            context.conf().folders("tables"),
             workerAndConsoleEnvironment());
     return files;
   }
@@ -323,6 +323,7 @@ public final class StackSettings {
   Map<String, String> workerAndConsoleEnvironment() {
     Map<String, String> variables = new HashMap<>(context.environment());
     variables.putAll(environment());
+    variables.putAll(context.conf().variables());
     variables.put(portVariable("console"), Integer.toString(port("console")));
     variables.put(portVariable("worker"), Integer.toString(port("worker")));
     variables.put("HOOKLINE_WORKER", worker());
@@ -395,6 +396,7 @@ public final class StackSettings {
           jobPassword: "${file:passwords/job}"
           migrationPassword: "${file:passwords/migration}"
         tables: "%s"
+        shippedTables: "%s"
         outbox: {url: "%s", password: "${file:passwords/outbox}"}
         backup:
           to: "%s"
@@ -416,7 +418,8 @@ public final class StackSettings {
             sync,
             address("flink"),
             address("clickhouse"),
-            context.conf("tables").toAbsolutePath(),
+            context.conf().own().resolve("tables"),
+            context.conf().isWholeCopy() ? "" : context.conf().shipped().resolve("tables"),
             outbox(),
             backups(),
             worker(),

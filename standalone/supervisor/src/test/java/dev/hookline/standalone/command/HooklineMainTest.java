@@ -169,11 +169,11 @@ class HooklineMainTest {
   }
 
   @Test
-  void settingsInTheHomeReplaceTheShippedOnes() throws Exception {
-    Path conf = Files.createDirectories(home.resolve("conf"));
-    assertThat(CommandRun.of(home, "up").err()).contains(conf.resolve("demo.yaml") + " is missing");
-    Files.createFile(conf.resolve("gateway.yaml"));
-    assertThat(CommandRun.of(home, "up").err()).contains(conf.resolve("job.yaml") + " is missing");
+  void settingsInTheHomeLeaveTheOtherShippedOnes() throws Exception {
+    Files.createFile(Files.createDirectories(home.resolve("conf")).resolve("gateway.yml"));
+    Files.createFile(home.resolve("conf/job.yaml.txt"));
+    assertThat(CommandRun.of(home, "up").err())
+        .contains("job.yaml.txt is not read", "flink-jobs.jar is missing");
   }
 
   @Test

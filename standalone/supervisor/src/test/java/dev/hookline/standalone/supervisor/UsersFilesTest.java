@@ -108,7 +108,8 @@ class UsersFilesTest {
             named.console(),
             named.job(),
             named.jobJar());
-    return FileCheck.run(Optional.of(files), Optional.empty(), conf.resolve("tables"), environment);
+    return FileCheck.run(
+        Optional.of(files), Optional.empty(), List.of(conf.resolve("tables")), environment);
   }
 
   private void copyShippedFiles() {
