@@ -79,6 +79,7 @@
     <jackson.version>2.22.4</jackson.version>
     <micrometer.version>1.18.1</micrometer.version>
     <picocli.version>4.7.7</picocli.version>
+    <commons.csv.version>1.14.1</commons.csv.version>
     <mcp.version>1.1.5</mcp.version>
     <jna.version>5.19.1</jna.version>
     <log4j.version>2.26.1</log4j.version>
@@ -189,6 +190,7 @@
         <exclusions><exclusion><groupId>com.github.luben</groupId><artifactId>zstd-jni</artifactId></exclusion></exclusions>
       </dependency>
       <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-registry-prometheus</artifactId><version>${micrometer.version}</version></dependency>
+      <dependency><groupId>org.apache.commons</groupId><artifactId>commons-csv</artifactId><version>${commons.csv.version}</version></dependency>
       <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><version>${picocli.version}</version></dependency>
       <dependency><groupId>io.modelcontextprotocol.sdk</groupId><artifactId>mcp-core</artifactId><version>${mcp.version}</version></dependency>
       <dependency><groupId>io.modelcontextprotocol.sdk</groupId><artifactId>mcp-json-jackson2</artifactId><version>${mcp.version}</version></dependency>

@@ -54,9 +54,6 @@ final class DeliverySource {
    */
   OutgoingDelivery file(Path file, @Nullable String eventType, String deliveryId)
       throws IOException {
-    if (!Files.isRegularFile(file)) {
-      throw HooklineException.error("--body must name a file; got " + file);
-    }
     byte[] body = Files.readAllBytes(file);
     return delivery(body, eventType == null ? eventTypeIn(body) : eventType, deliveryId);
   }
@@ -101,7 +98,7 @@ final class DeliverySource {
     }
   }
 
-  private OutgoingDelivery delivery(byte[] body, String eventType, String deliveryId) {
+  OutgoingDelivery delivery(byte[] body, String eventType, String deliveryId) {
     byte[] sentBody =
         keepTimes || CustomSources.isCustom(provider.name())
             ? body

@@ -12,15 +12,19 @@ import dev.hookline.cli.command.ContextCommand;
 import dev.hookline.cli.command.InstallationOption;
 import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.HooklineException;
+import dev.hookline.clients.Sleeper;
 import dev.hookline.clients.gateway.DeliveryResponse;
 import dev.hookline.clients.gateway.OutgoingDelivery;
 import dev.hookline.contract.EventIdentity;
+import dev.hookline.contract.Topics;
 import dev.hookline.panels.SourceSummary;
 import dev.hookline.provider.Provider;
 import dev.hookline.provider.custom.CustomProvider;
 import dev.hookline.provider.custom.CustomSources;
 import dev.hookline.secrets.OrganisationConfig;
 import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
@@ -35,11 +39,13 @@ import picocli.CommandLine.Option;
 /** {@code hookline send}: sends signed test webhooks to the gateway. */
 @Command(
     name = "send",
-    description = "Send signed webhooks to the gateway, as a provider would.",
+    description = "Send signed webhooks to the gateway, as a provider would, or load an export.",
     footer = {
       "",
       "The timestamps in a body are shifted so that its event happened a minute ago, unless you pass"
           + " --keep-times or --delivery. The body of a custom source is never changed.",
+      "A .csv, .tsv, .jsonl or .ndjson file is an export, for a custom source with 'each: .'. All its"
+          + " rows are checked, and then sent in batches. Running the command again doubles nothing.",
       "Exit code 0: all webhooks were acknowledged; 1: one was refused; 2: one got no response."
     },
     mixinStandardHelpOptions = true)
@@ -69,7 +75,10 @@ public final class SendCommand extends ContextCommand implements Callable<Intege
 
   /** The mutually exclusive options that select what to send. */
   static final class Bodies {
-    @Option(names = "--body", paramLabel = "FILE", description = "Send this file.")
+    @Option(
+        names = "--body",
+        paramLabel = "FILE",
+        description = "Send this webhook body or export.")
     private @Nullable Path file;
 
     @Option(names = "--examples", description = "Send all of GitHub's public examples.")
@@ -92,6 +101,17 @@ public final class SendCommand extends ContextCommand implements Callable<Intege
 
   @Option(names = "--keep-times", description = "Leave the times in the body as they are.")
   private boolean keepTimes;
+
+  @Option(
+      names = "--encoding",
+      defaultValue = "UTF-8",
+      description = "The encoding of an export, such as windows-1252; ${DEFAULT-VALUE} by default.")
+  private Charset encoding;
+
+  @Option(
+      names = "--decimal-point",
+      description = "Confirm that 1.250 in a CSV export is not 1250.")
+  private boolean decimalPoint;
 
   @Option(names = "--json", description = "Print one JSON object.")
   private boolean json;
@@ -116,8 +136,47 @@ public final class SendCommand extends ContextCommand implements Callable<Intege
       return sendAll(terminal, deliveries.examples(CliPlugin.all()), send);
     }
     String id = deliveryId == null ? UUID.randomUUID().toString() : deliveryId;
-    OutgoingDelivery delivery = deliveries.file(bodies.file, event, id);
-    return report(terminal, delivery, send.apply(delivery));
+    Path file = bodies.file;
+    if (!Files.isRegularFile(file)) {
+      throw HooklineException.error("--body must name a file; got " + file);
+    }
+    boolean isExport = ExportReader.isCsv(file) || ExportReader.isJsonLines(file);
+    if (isExport && ExportCheck.canLoad(provider)) {
+      Function<byte[], OutgoingDelivery> batch =
+          body -> deliveries.delivery(body, event == null ? "unknown" : event, id);
+      DeliveryResponse total = load(terminal, file, (CustomProvider) provider, batch.andThen(send));
+      return report(terminal, batch.apply(new byte[0]), total);
+    }
+    // Any other source still takes JSON Lines that are one request in its sender's format.
+    if (ExportReader.isCsv(file)
+        || (isExport
+            && (Files.size(file) > Topics.MAX_BODY_BYTES || ExportCheck.hasTimeHeader(provider)))) {
+      throw HooklineException.error(ExportCheck.DESCRIPTION_NEEDED);
+    }
+    OutgoingDelivery delivery = deliveries.file(file, event, id);
+    DeliveryResponse response = send.apply(delivery);
+    if (response.status() == 400 || response.status() == 413) {
+      terminal.log(
+          isExport
+              ? ExportCheck.DESCRIPTION_NEEDED
+              : "the file was sent as one request; an export's name must end in .csv, .tsv, .jsonl or .ndjson");
+    }
+    return report(terminal, delivery, response);
+  }
+
+  private DeliveryResponse load(
+      Terminal terminal,
+      Path file,
+      CustomProvider provider,
+      Function<byte[], DeliveryResponse> gateway)
+      throws IOException {
+    var options = new CsvColumns.Options(provider.description().hiddenPaths(), decimalPoint);
+    ExportReader reader = new ExportReader(file, encoding, options);
+    ExportLoader loader =
+        new ExportLoader(
+            reader, new ExportCheck(provider, event), gateway, terminal, Sleeper.SYSTEM);
+    loader.check(Files.size(file), provider.description().retriesDiffer());
+    return loader.send();
   }
 
   /**
@@ -199,7 +258,7 @@ public final class SendCommand extends ContextCommand implements Callable<Intege
   }
 
   /** Returns the response's body as JSON, or as a text node if it is not JSON. */
-  private static JsonNode body(DeliveryResponse response) {
+  static JsonNode body(DeliveryResponse response) {
     try {
       return JSON.readTree(response.body());
     } catch (JsonProcessingException e) {

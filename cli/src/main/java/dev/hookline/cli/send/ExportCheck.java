@@ -1,0 +1,108 @@
+package dev.hookline.cli.send;
+
+import dev.hookline.cli.send.ExportReader.BadRow;
+import dev.hookline.clients.HooklineException;
+import dev.hookline.contract.ContentType;
+import dev.hookline.contract.MalformedBodyException;
+import dev.hookline.provider.Delivery;
+import dev.hookline.provider.Identification;
+import dev.hookline.provider.Identification.Identified;
+import dev.hookline.provider.Provider;
+import dev.hookline.provider.RequestHeaders;
+import dev.hookline.provider.custom.CustomProvider;
+import dev.hookline.provider.custom.SourceDescription;
+import dev.hookline.provider.json.FieldReader;
+import dev.hookline.provider.json.ParsedBody;
+import dev.hookline.provider.json.PayloadPath;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads the id and time of an export's row as the gateway will. It is stricter than the gateway,
+ * which stores a webhook without them because its sender could not correct it.
+ */
+final class ExportCheck {
+
+  static final String DESCRIPTION_NEEDED =
+      "an export needs a custom source with 'each: .' whose time is not in a header; describe one, and run 'hookline connect custom' (docs/connect/exports.md)";
+
+  /** A bar that is not within a quoted key. */
+  private static final Pattern ALTERNATIVES = Pattern.compile("\\|(?![^\\[]*\"])");
+
+  private final CustomProvider provider;
+  private final SourceDescription description;
+  private final RequestHeaders headers;
+
+  ExportCheck(CustomProvider provider, @Nullable String eventType) {
+    this.provider = provider;
+    description = provider.description();
+    // Only the type can come from a header.
+    headers = name -> Optional.ofNullable(eventType);
+    if (eventType == null && provider.eventTypeField().isEmpty()) {
+      throw HooklineException.error("--event is missing: the source's type is in a header");
+    }
+  }
+
+  /** Returns whether the source gives a row the same identity in every batch and every run. */
+  static boolean canLoad(Provider provider) {
+    return provider instanceof CustomProvider custom
+        && custom.description().each().equals(Optional.of("."))
+        && !hasTimeHeader(provider);
+  }
+
+  /** Returns whether all rows would get the time of sending. */
+  static boolean hasTimeHeader(Provider provider) {
+    return provider instanceof CustomProvider custom
+        && custom.description().time().orElse("").startsWith("header:");
+  }
+
+  Identified identify(byte[] row) throws IOException {
+    ParsedBody body;
+    try {
+      body = FieldReader.parse(ContentType.JSON, row, provider.gatewayFields(headers));
+    } catch (MalformedBodyException e) {
+      throw new BadRow(
+          e.getMessage() + "; each line must be one JSON object, as 'jq -c' writes it");
+    }
+    Identification result =
+        provider.identify(new Delivery("", provider.name(), headers, row, Instant.now()), body);
+    if (!(result instanceof Identified identified)) {
+      throw new BadRow(
+          "%s; the row has %s. Correct the row, the header or the source's 'id' or 'type'"
+              .formatted(
+                  result instanceof Identification.Unidentified error ? error.detail() : "no id",
+                  values(
+                      Stream.concat(description.id().stream(), description.type().stream())
+                          .toList(),
+                      body)));
+    }
+    if (description.time().isPresent() && identified.eventTime().isEmpty()) {
+      throw new BadRow(
+          ("the time cannot be read, as the row has %s. Write it like 2026-03-04T09:30:00Z, or like"
+                  + " 2026-03-04 09:30 with 'timeZone' in the source, or correct the source's 'time'")
+              .formatted(values(description.time().stream().toList(), body)));
+    }
+    return identified;
+  }
+
+  private static String values(List<String> selectors, ParsedBody body) {
+    return selectors.stream()
+        .filter(selector -> !selector.startsWith("header:"))
+        .flatMap(ALTERNATIVES::splitAsStream)
+        .map(
+            path -> {
+              String value = body.fields().value(PayloadPath.parse("path", path).toString()).text();
+              return (value.isEmpty() ? "no value" : "'%.80s'".formatted(value))
+                  + " in '"
+                  + path
+                  + "'";
+            })
+        .collect(Collectors.joining(" and "));
+  }
+}

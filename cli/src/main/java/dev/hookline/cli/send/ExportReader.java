@@ -1,0 +1,194 @@
+package dev.hookline.cli.send;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.hookline.clients.HooklineException;
+import java.io.BufferedReader;
+import java.io.FilterReader;
+import java.io.IOException;
+import java.io.Reader;
+import java.io.UncheckedIOException;
+import java.nio.CharBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Iterator;
+import java.util.List;
+import java.util.stream.Stream;
+import org.apache.commons.csv.CSVException;
+import org.apache.commons.csv.CSVFormat;
+import org.apache.commons.csv.CSVParser;
+import org.apache.commons.csv.CSVRecord;
+import org.jspecify.annotations.Nullable;
+
+/** Streams the rows of a CSV, TSV or JSON Lines file as JSON, each with the line it starts on. */
+final class ExportReader {
+
+  /** As UTF-8, such a row still fits into a request. */
+  private static final int MAX_ROW_CHARACTERS = 8 << 20;
+
+  static final int MAX_PROBLEMS = 5;
+
+  /** A row that cannot be loaded. The message has the cause and the fix, but not the line. */
+  static final class BadRow extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    BadRow(String message) {
+      super(message);
+    }
+  }
+
+  interface RowHandler {
+    void accept(long line, byte[] json) throws IOException;
+  }
+
+  private final Path file;
+  private final Charset encoding;
+  private final CsvColumns.Options options;
+  private final List<String> problems = new ArrayList<>();
+  private long line;
+  private long rowCharacters;
+
+  ExportReader(Path file, Charset encoding, CsvColumns.Options options) {
+    this.file = file;
+    this.encoding = encoding;
+    this.options = options;
+  }
+
+  static boolean isCsv(Path file) {
+    return file.toString().matches("(?is).*\\.(csv|tsv)");
+  }
+
+  static boolean isJsonLines(Path file) {
+    return file.toString().matches("(?is).*\\.(jsonl|ndjson)");
+  }
+
+  /** Reads the file from its start, and returns its problems. It stops after the first few. */
+  List<String> read(RowHandler rows) throws IOException {
+    problems.clear();
+    line = 0;
+    try (BufferedReader text =
+        new BufferedReader(bounded(Files.newBufferedReader(file, encoding)))) {
+      nextLine();
+      text.mark(1);
+      if (text.read() != '\uFEFF') {
+        text.reset();
+      }
+      try {
+        if (isCsv(file)) {
+          readCsv(text, rows);
+        } else {
+          readJsonLines(text, rows);
+        }
+      } catch (UncheckedIOException e) {
+        throw e.getCause();
+      }
+    } catch (CharacterCodingException e) {
+      throw HooklineException.checkFailed(
+          "%s is not %s text; save it as UTF-8, or name its encoding, such as --encoding windows-1252 or --encoding UTF-16"
+              .formatted(file, encoding));
+    } catch (CSVException e) {
+      add(
+          "a quote is not closed, or text follows it; put the cell in quotes, and double those inside");
+    } catch (BadRow e) {
+      add(e.getMessage());
+    }
+    return List.copyOf(problems);
+  }
+
+  private void readJsonLines(BufferedReader text, RowHandler rows) throws IOException {
+    for (String row; problems.size() < MAX_PROBLEMS && (row = readLine(text)) != null; nextLine()) {
+      try {
+        if (!row.isBlank()) {
+          rows.accept(line, row.strip().getBytes(UTF_8));
+        }
+      } catch (BadRow e) {
+        add(e.getMessage());
+      }
+    }
+  }
+
+  private void readCsv(BufferedReader text, RowHandler rows) throws IOException {
+    char separator = findSeparator(text);
+    long firstLine = line;
+    CSVParser parser = CSVFormat.RFC4180.builder().setDelimiter(separator).get().parse(text);
+    CsvColumns columns = null;
+    for (Iterator<CSVRecord> records = parser.iterator();
+        problems.size() < MAX_PROBLEMS && records.hasNext(); ) {
+      List<String> cells = records.next().toList();
+      boolean isEmpty = cells.stream().allMatch(String::isBlank);
+      if (!isEmpty && columns == null) {
+        columns = new CsvColumns(cells, line, separator, options);
+      } else if (!isEmpty && !columns.isHeader(cells)) {
+        try {
+          rows.accept(line, columns.toJson(cells));
+        } catch (BadRow e) {
+          add(e.getMessage());
+        }
+      }
+      rowCharacters = 0;
+      line = firstLine + parser.getCurrentLineNumber();
+    }
+  }
+
+  /** Moves to the header, and returns its most frequent separator, unless Excel's sep= names it. */
+  private char findSeparator(BufferedReader text) throws IOException {
+    for (; ; nextLine()) {
+      text.mark(2 * MAX_ROW_CHARACTERS);
+      String first = readLine(text);
+      if (first == null) {
+        return ',';
+      } else if (first.matches("(?i)\"?sep=.\"?[,;\t]*")) {
+        nextLine();
+        return first.charAt(first.indexOf('=') + 1);
+      } else if (!first.isBlank()) {
+        // A title may have no separator, and the lines below must not pass as its one column.
+        CharBuffer below = CharBuffer.allocate(first.matches("[^\t;,|]*") ? 1000 : 0);
+        text.read(below);
+        text.reset();
+        String unquoted = (first + below.flip()).replaceAll("\"[^\"]*\"", "");
+        return Stream.of('\t', ';', ',', '|')
+            .max(Comparator.comparing(c -> unquoted.chars().filter(found -> found == c).count()))
+            .orElseThrow();
+      }
+    }
+  }
+
+  /** UTF-16 without a byte order mark can be valid UTF-8, but no text has a NUL. */
+  private static @Nullable String readLine(BufferedReader text) throws IOException {
+    String row = text.readLine();
+    if (row != null && row.indexOf(0) >= 0) {
+      throw new CharacterCodingException();
+    }
+    return row;
+  }
+
+  private void nextLine() {
+    line++;
+    rowCharacters = 0;
+  }
+
+  private void add(String problem) {
+    problems.add("line " + line + ": " + problem);
+  }
+
+  /** Without a limit, an unclosed quote would read the rest of the file into memory. */
+  private Reader bounded(Reader text) {
+    return new FilterReader(text) {
+      @Override
+      public int read(char[] buffer, int offset, int length) throws IOException {
+        if (rowCharacters > MAX_ROW_CHARACTERS) {
+          throw new BadRow(
+              "the row has more than %d characters; close its quote, or send it alone as a .json file"
+                  .formatted(MAX_ROW_CHARACTERS));
+        }
+        int read = super.read(buffer, offset, Math.min(length, 8192));
+        rowCharacters += read;
+        return read;
+      }
+    };
+  }
+}

@@ -1,0 +1,238 @@
+package dev.hookline.cli.send;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_16LE;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
+
+import dev.hookline.cli.CommandRun;
+import dev.hookline.cli.Terminal;
+import dev.hookline.cli.installation.Installations;
+import dev.hookline.clients.Sleeper;
+import dev.hookline.clients.gateway.DeliveryResponse;
+import dev.hookline.config.ConnectionStore;
+import dev.hookline.provider.custom.CustomProvider;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.YearMonth;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class SendExportTest {
+
+  private static final String SOURCE = "each: ., id: id, time: at, redact: [email]";
+  private static final String CSV =
+      "id,at,buyer\nA-1,1772616600,\"Zoë, Ltd\"\nA-2,1772616601,\"two\nlines\"\nA-3,1772616602,\n";
+  private static final String JSON =
+      """
+      {"id":"A-1","at":"1772616600","buyer":"Zoë, Ltd"}
+      {"id":"A-2","at":"1772616601","buyer":"two\\nlines"}
+      {"id":"A-3","at":"1772616602","buyer":null}
+      """;
+
+  @TempDir private Path directory;
+  private RecordingGateway gateway;
+
+  @BeforeEach
+  void start() throws IOException {
+    gateway = new RecordingGateway();
+    describe(SOURCE);
+  }
+
+  @AfterEach
+  void stop() {
+    gateway.close();
+  }
+
+  private void describe(String source) throws IOException {
+    ConnectionStore.writeFile(
+        new ConnectionStore(directory.resolve("connections"))
+            .file(new ConnectionStore.Key("acme", "custom-shop"), "yaml"),
+        "webhook: {secrets: [0123456789abcdef0123456789abcdef]}\ndescription: {signature: token, %s}"
+            .formatted(source));
+  }
+
+  private CommandRun send(String name, String text, String... options) throws IOException {
+    return send(name, text.getBytes(UTF_8), options);
+  }
+
+  private CommandRun send(String name, byte[] content, String... options) throws IOException {
+    Path file = Files.write(directory.resolve(name), content);
+    return CommandRun.of(
+        directory,
+        environment(),
+        Stream.concat(Stream.of("send", "--source=shop", "--body=" + file), Stream.of(options))
+            .toArray(String[]::new));
+  }
+
+  private Map<String, String> environment() {
+    return Map.of(
+        "HOOKLINE_GATEWAY", gateway.address(),
+        "HOOKLINE_ANALYST_PASSWORD", "unused",
+        "HOOKLINE_CONNECTIONS", directory.resolve("connections").toString(),
+        "HOOKLINE_INSTALLATION", Installations.FILE.toString());
+  }
+
+  private List<String> bodies() {
+    return gateway.requests().stream().map(request -> new String(request.body(), UTF_8)).toList();
+  }
+
+  private static String rows(int count, IntFunction<String> row) {
+    return IntStream.range(0, count)
+        .mapToObj(row)
+        .collect(Collectors.joining("\n", "id,at,x\n", ""));
+  }
+
+  static Stream<Arguments> savedFiles() {
+    String semicolons = CSV.replaceAll(",(?! )", ";");
+    return Stream.of(
+        arguments("a.csv", CSV),
+        arguments("a.CSV", "\uFEFF" + semicolons.replaceAll("(?<!two)\n", "\r\n") + ";;\r\n"),
+        arguments("a.csv", "sep=;\n" + semicolons),
+        arguments("a.tsv", semicolons.replace(';', '\t')),
+        arguments("a.csv", semicolons.replace(';', '|')),
+        arguments("a.csv", "\n,,\n" + CSV.replace("A-3", "\nid,at,buyer\nA-3")),
+        arguments("a.csv", CSV.replaceAll("(?<!two)\n", ",\n").replace(",at,", ", at\u00A0,")),
+        arguments("a.NDJSON", "\uFEFF" + JSON.replace("\n", "\r\n\r\n")));
+  }
+
+  @ParameterizedTest
+  @MethodSource("savedFiles")
+  void aFileGivesTheSameBytesHoweverItWasSaved(String name, String text) throws IOException {
+    CommandRun run = send(name, text);
+    assertThat(bodies()).as(run.err()).containsExactly(JSON);
+    assertThat(run.out()).contains("acme:custom-shop: 3 accepted, 0 duplicates");
+  }
+
+  static Stream<Arguments> badFiles() {
+    return Stream.of(
+        arguments(CSV + ",1772616600,x", "line 6: .*no value in 'id'"),
+        arguments(CSV + "A 4,1772616600,x", "line 6: .*without spaces.*'A 4'"),
+        arguments(CSV + "\nA-4,01/02/2024,x", "line 7: .*'01/02/2024' in 'at'"),
+        arguments("sep=,\n" + CSV + "A-4,4.3.2026 09:30,x", "line 7: .*'4.3.2026 09:30'"),
+        arguments(CSV + "A-4,2026-03-04 09:30,x", "line 6: .*timeZone"),
+        arguments(CSV + "A-4,1772616600", "line 6: the row has 2 cells"),
+        arguments(CSV + "A-4,1772616600,x,y", "line 6: the row has 4 cells"),
+        arguments(CSV + "A-1,1772616600,other", "line 6: the id 'A-1' is also in line 2"),
+        arguments(CSV + "A-4,1772616600,\"x\nA-5,1772616600,y", "line 6: a quote is not closed"),
+        arguments("Orders\n" + CSV, "line 2: .*title above the header"),
+        arguments("Orders,,\n" + CSV, "line 2: .*title above the header"),
+        arguments("id,at,id\n1,2,3", "line 1: .*two columns 'id'"),
+        arguments("id,at,E-Mail\n1,1772616600,a", "line 1: .*hides 'email'.*'E-Mail'"),
+        arguments("id;at;x\n1;1772616600;1.250", "line 2: '1.250'.*1250.*--decimal-point"),
+        arguments("id,at\n", "no rows"));
+  }
+
+  @ParameterizedTest
+  @MethodSource("badFiles")
+  void aBadRowIsNamedByItsLineAndNothingIsSent(String text, String message) throws IOException {
+    CommandRun run = send("a.csv", text);
+    assertThat(run.err()).containsPattern(message).contains("nothing was sent");
+    assertThat(run.exitCode()).isEqualTo(1);
+    assertThat(bodies()).isEmpty();
+  }
+
+  @Test
+  void aLineThatIsNoObjectOrIsTooLongIsNamed() throws IOException {
+    assertThat(send("a.jsonl", JSON + "[]\n{\n" + "x".repeat(9 << 20)).err())
+        .contains(
+            "line 4: the JSON must be", "line 5: not well-formed", "line 6: the row has more");
+    assertThat(bodies()).isEmpty();
+  }
+
+  @Test
+  void anAmbiguousFileLoadsWithItsOption() throws IOException {
+    assertThat(send("a.csv", CSV.getBytes(ISO_8859_1)).err()).contains("not UTF-8", "--encoding");
+    assertThat(send("a.csv", "id,at\n".getBytes(UTF_16LE)).err()).contains("not UTF-8");
+    send("a.csv", CSV.getBytes(ISO_8859_1), "--encoding=windows-1252");
+    assertThat(bodies()).containsExactly(JSON);
+    assertThat(send("a.csv", "id;at;x\n1;1772616600;1.250", "--decimal-point").exitCode()).isZero();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"id: id", "each: data", "each: ., time: 'header:Date'"})
+  void aSourceThatCannotLoadRowsIsRefusedWithTheWayOut(String source) throws IOException {
+    describe(source);
+    assertThat(send("a.csv", CSV).err()).contains("each: .", "connect custom");
+    assertThat(bodies()).isEmpty();
+  }
+
+  @Test
+  void identicalRowsWithoutAnIdAreReported() throws IOException {
+    describe("each: .");
+    CommandRun run = send("a.csv", "item,cents\ntea,5\ncup,7\ntea,5\n");
+    assertThat(run.err()).contains("line 4 repeats line 2, and counts once");
+    assertThat(run.exitCode()).isZero();
+  }
+
+  @Test
+  void aBatchHasNoMoreMonthsThanTheGatewayTakesAndIsRetriedAfterA429() throws IOException {
+    gateway.enqueueStatuses(429);
+    String text = rows(200, n -> n + "," + YearMonth.of(2000, 1).plusMonths(n) + "-01T00:00:00Z,");
+    assertThat(send("a.csv", text).out()).contains("200 accepted");
+    assertThat(bodies()).map(body -> body.lines().count()).containsExactly(132L, 132L, 68L);
+  }
+
+  @Test
+  void aRefusalNamesItsLinesAndWhatWasLoaded() throws IOException {
+    gateway.enqueueStatuses(200, 200, 413);
+    CommandRun run =
+        send("a.csv", rows(6000, n -> n + ",1772616600," + "x".repeat(n == 5500 ? 1 << 20 : 1)));
+    assertThat(run.err()).contains("lines 5502 to 5502", "5500 of 6000 rows");
+    assertThat(run.exitCode()).isEqualTo(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 1", "503, 1", "429, 20", "401, 0"})
+  void theWaitForTheGatewayEnds(int status, int minutes) throws IOException {
+    List<Duration> waits = new ArrayList<>();
+    Sleeper sleeper =
+        new Sleeper() {
+          @Override
+          public long nanoTime() {
+            return waits.stream().mapToLong(Duration::toNanos).sum();
+          }
+
+          @Override
+          public void sleep(Duration duration) {
+            waits.add(duration);
+          }
+        };
+    var provider =
+        (CustomProvider)
+            Installations.of(environment())
+                .organisation("acme", environment())
+                .provider("custom-shop")
+                .orElseThrow();
+    Path file = Files.writeString(directory.resolve("a.csv"), CSV);
+    PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream(), true, UTF_8);
+    ExportLoader loader =
+        new ExportLoader(
+            new ExportReader(file, UTF_8, new CsvColumns.Options(List.of(), false)),
+            new ExportCheck(provider, null),
+            body -> new DeliveryResponse(status, ""),
+            new Terminal(nowhere, nowhere, false, 0),
+            sleeper);
+    assertThat(loader.send().status()).isEqualTo(status);
+    assertThat(Duration.ofNanos(sleeper.nanoTime()).toMinutes()).isEqualTo(minutes);
+  }
+}
