@@ -31,6 +31,10 @@ enum ValueKind {
   private static final Pattern COUNT_KEY =
       Pattern.compile("(.*_)?(count|quantity|qty|number|attempts|revision)|(num|number_of)_.*");
 
+  private static final Pattern AMOUNT_KEY =
+      Pattern.compile(
+          "(.*_)?(amount|cents|price|cost|fee|tax|discount|(sub)?total|revenue|balance)(_[a-z]{3})?(?<!_(key|ref|num))");
+
   /** The size alone does not tell a time from an amount, whose other values would become NULL. */
   private static final Pattern TIME_KEY =
       Pattern.compile(
@@ -41,7 +45,7 @@ enum ValueKind {
     String text = value.asText();
     if (value.isContainerNode()) {
       return CONTAINER;
-    } else if (value.isBoolean()) {
+    } else if (value.isBoolean() || text.matches("(?i)true|false")) {
       return BOOL;
     } else if (key.matches("(.*_)?(i?ids?|sku)|api_version")) {
       return value.isIntegralNumber() && !key.endsWith("sku")
@@ -61,9 +65,17 @@ enum ValueKind {
     } else if (value.isNumber() || text.matches("-?\\d{1,20}\\.\\d{1,20}")) {
       return NUMBER;
     } else if (text.matches("-?\\d+")) {
-      return DIGITS;
+      return text.matches("-?0.+") ? DIGITS : ofDigits(key);
     }
     return text.matches("(19|20)\\d\\d-\\d\\d-\\d\\d[T ]\\d\\d:[\\d:.Z+-]+") ? TIME : TEXT;
+  }
+
+  /** A CSV export has only strings, so the key must tell a number from a code. */
+  private static ValueKind ofDigits(String key) {
+    if (key.matches("(.*_)?(count|quantity|qty|units)")) {
+      return INTEGER;
+    }
+    return AMOUNT_KEY.matcher(key).matches() ? NUMBER : DIGITS;
   }
 
   private static ValueKind ofId(BigInteger id) {

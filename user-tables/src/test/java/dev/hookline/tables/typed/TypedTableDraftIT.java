@@ -60,6 +60,30 @@ class TypedTableDraftIT {
   }
 
   @Test
+  void theCellsOfAnExportGetTheirTypesAndANumberIsNeverGuessed() throws IOException {
+    shop.store(
+        "a",
+        """
+        {"cents": "1250", "qty": "3", "paid": "TRUE", "zone": "01", "order_number": "007", "fee": "1,250"}""");
+    shop.store("b", "{\"cents\": null, \"qty\": null, \"paid\": \"false\"}");
+
+    assertThat(applyDraft())
+        .contains("cents, type: Float64", "qty, type: Int64", "paid, type: Bool")
+        .contains("zone, type: String", "order_number, type: String", "fee, type: String");
+    shop.store("c", "{\"cents\": \"1.250,00\", \"qty\": \"1,250\", \"paid\": \"yes\"}");
+    shop.fill();
+
+    assertThat(
+            shop.run(
+                "SELECT sum(cents), sum(qty), sum(paid), count(paid) FROM migrated_own.orders"))
+        .containsExactly("1250 3 1 2");
+    assertThat(
+            shop.run(
+                "SELECT event_id, length(splitByChar(' ', unfit)) FROM typed_orders FINAL WHERE unfit != ''"))
+        .containsExactly("c 3");
+  }
+
+  @Test
   void arithmeticIsRightAndIdsAndCountsAreIntegers() throws IOException {
     shop.store(
         "a",
