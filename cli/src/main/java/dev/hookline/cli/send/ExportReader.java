@@ -22,7 +22,6 @@ import org.apache.commons.csv.CSVException;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVParser;
 import org.apache.commons.csv.CSVRecord;
-import org.jspecify.annotations.Nullable;
 
 /** Streams the rows of a CSV, TSV or JSON Lines file as JSON, each with the line it starts on. */
 final class ExportReader {
@@ -100,7 +99,9 @@ final class ExportReader {
   }
 
   private void readJsonLines(BufferedReader text, RowHandler rows) throws IOException {
-    for (String row; problems.size() < MAX_PROBLEMS && (row = readLine(text)) != null; nextLine()) {
+    for (String row;
+        problems.size() < MAX_PROBLEMS && (row = text.readLine()) != null;
+        nextLine()) {
       try {
         if (!row.isBlank()) {
           rows.accept(line, row.strip().getBytes(UTF_8));
@@ -134,36 +135,27 @@ final class ExportReader {
     }
   }
 
-  /** Moves to the header, and returns its most frequent separator, unless Excel's sep= names it. */
+  /**
+   * Returns the most frequent separator of the first line that has one, or consumes a sep= line.
+   */
   private char findSeparator(BufferedReader text) throws IOException {
-    for (; ; nextLine()) {
-      text.mark(2 * MAX_ROW_CHARACTERS);
-      String first = readLine(text);
-      if (first == null) {
-        return ',';
-      } else if (first.matches("(?i)\"?sep=.\"?[,;\t]*")) {
-        nextLine();
-        return first.charAt(first.indexOf('=') + 1);
-      } else if (!first.isBlank()) {
-        // A title may have no separator, and the lines below must not pass as its one column.
-        CharBuffer below = CharBuffer.allocate(first.matches("[^\t;,|]*") ? 1000 : 0);
-        text.read(below);
-        text.reset();
-        String unquoted = (first + below.flip()).replaceAll("\"[^\"]*\"", "");
-        return Stream.of('\t', ';', ',', '|')
-            .max(Comparator.comparing(c -> unquoted.chars().filter(found -> found == c).count()))
-            .orElseThrow();
-      }
+    CharBuffer buffer = CharBuffer.allocate(8192);
+    text.mark(buffer.capacity());
+    text.read(buffer);
+    text.reset();
+    String start = buffer.flip().toString();
+    if (start.indexOf(0) >= 0) {
+      throw new CharacterCodingException(); // UTF-16 without a byte order mark can be valid UTF-8
+    } else if (start.matches("(?is)\"?sep=.\"?[,;\t]*[\r\n].*")) {
+      text.readLine();
+      nextLine();
+      return start.charAt(start.indexOf('=') + 1);
     }
-  }
-
-  /** UTF-16 without a byte order mark can be valid UTF-8, but no text has a NUL. */
-  private static @Nullable String readLine(BufferedReader text) throws IOException {
-    String row = text.readLine();
-    if (row != null && row.indexOf(0) >= 0) {
-      throw new CharacterCodingException();
-    }
-    return row;
+    Stream<String> unquoted = start.replaceAll("\"[^\"]*\"", "").lines();
+    String first = unquoted.filter(row -> row.matches("(?s).*[\t;,|].*")).findFirst().orElse(",");
+    return Stream.of('\t', ';', ',', '|')
+        .max(Comparator.comparing(c -> first.chars().filter(found -> found == c).count()))
+        .orElseThrow();
   }
 
   private void nextLine() {
