@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /** The header of a CSV file, which turns a row into a JSON object of strings and nulls. */
@@ -73,7 +74,8 @@ final class CsvColumns {
           "the row has %d cells, but %s has %d; %s"
               .formatted(cells.size(), place, names.size(), FIX));
     }
-    ObjectNode row = JsonNodeFactory.instance.objectNode();
+    // Sorted, so that the order of the columns does not change a row's hash.
+    ObjectNode row = new ObjectNode(JsonNodeFactory.instance, new TreeMap<>());
     for (int i = 0; i < cells.size(); i++) {
       String cell = cells.get(i);
       if (mayGroupDigits && AMBIGUOUS_NUMBER.matcher(cell).matches()) {

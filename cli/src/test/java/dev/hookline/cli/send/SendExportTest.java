@@ -44,9 +44,9 @@ class SendExportTest {
       "id,at,buyer\nA-1,1772616600,\"Zoë, Ltd\"\nA-2,1772616601,\"two\nlines\"\nA-3,1772616602,\n";
   private static final String JSON =
       """
-      {"id":"A-1","at":"1772616600","buyer":"Zoë, Ltd"}
-      {"id":"A-2","at":"1772616601","buyer":"two\\nlines"}
-      {"id":"A-3","at":"1772616602","buyer":null}
+      {"at":"1772616600","buyer":"Zoë, Ltd","id":"A-1"}
+      {"at":"1772616601","buyer":"two\\nlines","id":"A-2"}
+      {"at":"1772616602","buyer":null,"id":"A-3"}
       """;
 
   @TempDir private Path directory;
