@@ -63,6 +63,12 @@ final class CsvColumns {
     return name.replaceAll("[^\\p{L}\\d]", "").toLowerCase(Locale.ROOT);
   }
 
+  /** Shows what was taken as the header, because a title or a misspelled name fails each row. */
+  String describe() {
+    return "Names are case-sensitive, and %s has %.300s; it must be the first row"
+        .formatted(place, names);
+  }
+
   /** Returns whether a row repeats the header, as it does where two exports were joined. */
   boolean isHeader(List<String> cells) {
     return cells.equals(header);

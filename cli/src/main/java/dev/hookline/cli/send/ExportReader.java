@@ -127,7 +127,7 @@ final class ExportReader {
         try {
           rows.accept(line, columns.toJson(cells));
         } catch (BadRow e) {
-          add(e.getMessage());
+          add(e.getMessage() + (problems.isEmpty() ? ". " + columns.describe() : ""));
         }
       }
       rowCharacters = 0;

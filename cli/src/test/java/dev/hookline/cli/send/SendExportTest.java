@@ -136,6 +136,7 @@ class SendExportTest {
         arguments(CSV + "A-4,1772616600,\"x\nA-5,1772616600,y", "line 6: a quote is not closed"),
         arguments("Orders\n" + CSV, "line 2: .*title above the header"),
         arguments("Orders,,\n" + CSV, "line 2: .*title above the header"),
+        arguments("Report,Orders\nAuthor,Ann\n" + CSV, "line 2: .*line 1.*Report, Orders"),
         arguments("id,at,id\n1,2,3", "line 1: .*two columns 'id'"),
         arguments("id,at,E-Mail\n1,1772616600,a", "line 1: .*hides 'email'.*'E-Mail'"),
         arguments("id;at;x\n1;1772616600;1.250", "line 2: '1.250'.*1250.*--decimal-point"),
