@@ -3,6 +3,7 @@ package dev.hookline.config;
 import static dev.hookline.config.FolderListing.YAML;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -58,13 +59,20 @@ public record ConfFolders(Path own, Path shipped) {
     return found.orElse(shipped.resolve(name));
   }
 
-  /** Returns the files that are not read although they look like settings, as worker.yaml.txt. */
+  /** Returns what looks like settings, a rule or a table, but is not read, as worker.yaml.txt. */
   public List<Path> misnamedFiles() {
     String settings = "(gateway|demo|job|console|worker|apis)";
+    String meant = "(?i)" + settings + "(\\..*[^~])?|[^.#].*\\.(ya?ml|sql)|tables?|rules?";
+    String read = settings + "\\.(?i:" + YAML + ")|tables|rules|catalog\\.yaml";
     return list().entries().stream()
-        .filter(file -> file.getFileName().toString().matches("(?i)" + settings + "(\\..*[^~])?"))
-        .filter(file -> !file.getFileName().toString().matches(settings + "\\.(?i)" + YAML))
+        .filter(file -> !file.toString().matches(".*\\.(yaml|sql)") || isUnknown(file))
+        .filter(file -> file.getFileName().toString().matches(meant))
+        .filter(file -> !file.getFileName().toString().matches(read))
         .toList();
+  }
+
+  private boolean isUnknown(Path file) {
+    return Files.notExists(shipped.resolve(file.getFileName()));
   }
 
   private FolderListing list() {

@@ -20,10 +20,11 @@ class ConfFoldersTest {
     Files.createFile(shipped.resolve("worker.yaml"));
     Path worker = Files.createFile(own.resolve("worker.YML"));
     Path misnamed = Files.createFile(own.resolve("job.yaml.txt"));
+    Path misplaced = Files.createFile(own.resolve("paid.sql"));
 
     assertThat(conf.file("worker.yaml")).isEqualTo(worker);
     assertThat(conf.file("job.yaml")).isEqualTo(job);
-    assertThat(conf.misnamedFiles()).containsExactly(misnamed);
+    assertThat(conf.misnamedFiles()).containsExactly(misnamed, misplaced);
     assertThat(conf.folders("tables"))
         .containsExactly(shipped.resolve("tables"), own.resolve("tables"));
 

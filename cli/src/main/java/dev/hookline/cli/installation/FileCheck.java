@@ -63,7 +63,7 @@ public final class FileCheck {
             log.accept(
                 "warning: "
                     + file
-                    + " is not read; settings are in NAME.yaml, such as worker.yaml or ORG.SOURCE.yaml"));
+                    + " is not read, unless an option names it; settings are in NAME.yaml, such as worker.yaml or ORG.SOURCE.yaml, rules in conf/rules, and tables in conf/tables"));
   }
 
   /** Returns the errors with which a process must not start. */

@@ -6,6 +6,8 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.cli.send.ExportReader.BadRow;
 import dev.hookline.provider.json.PayloadPath;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -16,8 +18,8 @@ import java.util.regex.Pattern;
 /** The header of a CSV file, which turns a row into a JSON object of strings and nulls. */
 final class CsvColumns {
 
-  /** Where commas do not separate cells, they may mark decimals, and points may mark thousands. */
-  private static final Pattern AMBIGUOUS_NUMBER = Pattern.compile("[-+]?[1-9]\\d{0,2}\\.\\d{3}");
+  private static final Pattern AROUND_NAME =
+      Pattern.compile("^\\uFEFF\"(.*)\"$|^[\\h\\uFEFF]+|\\h+$");
 
   private static final String FIX =
       "delete any title above the header, and quote each cell that contains the separator";
@@ -26,41 +28,64 @@ final class CsvColumns {
    * How to read the columns.
    *
    * @param hiddenPaths the paths of the source's {@code redact} and {@code hash}
-   * @param decimalPoint whether the user has said that 1.250 is not 1250
    */
-  record Options(List<String> hiddenPaths, boolean decimalPoint) {}
+  record Options(List<String> hiddenPaths, CellNotation notation) {}
 
-  private final List<String> header;
   private final List<String> names;
   private final String place;
-  private final boolean mayGroupDigits;
+  private final char separator;
+  private final CellNotation notation;
 
   CsvColumns(List<String> header, long line, char separator, Options options) throws BadRow {
-    this.header = header;
-    names = header.stream().map(name -> name.replaceAll("^\\h+|\\h+$", "")).toList();
+    names = namesIn(header);
     place = "the header in line %d, split at '%s',".formatted(line, separator);
-    mayGroupDigits = separator != ',' && !options.decimalPoint();
+    this.separator = separator;
+    notation = options.notation();
     Set<String> seen = new HashSet<>();
     for (String name : names) {
       if (!name.isEmpty() && !seen.add(name)) {
         throw new BadRow("the header has two columns '" + name + "'; rename one");
       }
     }
-    for (String path : options.hiddenPaths()) {
+    requireHidden(options.hiddenPaths());
+  }
+
+  /** Where two files were joined, a byte order mark keeps the parser from removing the quotes. */
+  private static List<String> namesIn(List<String> cells) {
+    return cells.stream()
+        .map(name -> AROUND_NAME.matcher(name).replaceAll("$1"))
+        .toList();
+  }
+
+  /** Fails for a column that a path seems to mean, but that no path hides. */
+  private void requireHidden(List<String> paths) throws BadRow {
+    Set<String> hidden = new HashSet<>();
+    Map<String, String> pathByLetters = new HashMap<>();
+    for (String path : paths) {
       List<String> keys = PayloadPath.parsePattern("redact", path).keys();
-      String key = keys.get(keys.size() - 1);
-      for (String name : names) {
-        if (!seen.contains(key) && !letters(key).isEmpty() && letters(name).equals(letters(key))) {
-          throw new BadRow(
-              "the source hides '%s', which does not match the column '%s'; spell both alike"
-                  .formatted(path, name));
-        }
+      String last = keys.get(keys.size() - 1);
+      if (keys.subList(0, keys.size() - 1).stream().allMatch("**"::equals)) {
+        hidden.add(last);
+      }
+      pathByLetters.put(letters(last), path);
+      pathByLetters.put(letters(path), path);
+    }
+    pathByLetters.remove("");
+    for (String name : names) {
+      if (!hidden.contains(name) && pathByLetters.containsKey(letters(name))) {
+        throw new BadRow(
+            "the source hides '%s', which does not match the column '%s'; add the path '[\"%2$s\"]' to it, or rename the column"
+                .formatted(pathByLetters.get(letters(name)), name));
       }
     }
   }
 
   private static String letters(String name) {
     return name.replaceAll("[^\\p{L}\\d]", "").toLowerCase(Locale.ROOT);
+  }
+
+  List<String> names() {
+    return names;
   }
 
   /** Shows what was taken as the header, because a title or a misspelled name fails each row. */
@@ -70,8 +95,12 @@ final class CsvColumns {
   }
 
   /** Returns whether a row repeats the header, as it does where two exports were joined. */
-  boolean isHeader(List<String> cells) {
-    return cells.equals(header);
+  boolean isHeader(List<String> cells) throws BadRow {
+    List<String> other = namesIn(cells);
+    if (!other.equals(names) && other.containsAll(names)) {
+      throw new BadRow("a second header has other columns or another order; load each file alone");
+    }
+    return other.equals(names);
   }
 
   byte[] toJson(List<String> cells) throws BadRow {
@@ -84,12 +113,12 @@ final class CsvColumns {
     ObjectNode row = new ObjectNode(JsonNodeFactory.instance, new TreeMap<>());
     for (int i = 0; i < cells.size(); i++) {
       String cell = cells.get(i);
-      if (mayGroupDigits && AMBIGUOUS_NUMBER.matcher(cell).matches()) {
+      if (cell.contains("\t") && cell.contains("\n") && separator == '\t') {
         throw new BadRow(
-            "'%s' in the column '%s' may mean %s; if so, export numbers without a thousands separator, and otherwise pass --decimal-point"
-                .formatted(cell, names.get(i), cell.replace(".", "")));
-      } else if (!names.get(i).isEmpty()) {
-        row.put(names.get(i), cell.isEmpty() ? null : cell);
+            "a cell that starts with a quote has swallowed the next rows; put it in quotes, and double those inside");
+      }
+      if (!names.get(i).isEmpty()) {
+        row.put(names.get(i), cell.isEmpty() ? null : notation.normalize(cell, names.get(i)));
       } else if (!cell.isBlank()) {
         throw new BadRow("%s has no name for cell %d; add one, %s".formatted(place, i + 1, FIX));
       }

@@ -35,6 +35,8 @@ final class ExportCheck {
   /** A bar that is not within a quoted key. */
   private static final Pattern ALTERNATIVES = Pattern.compile("\\|(?![^\\[]*\"])");
 
+  private static final Pattern ROUNDED_ID = Pattern.compile("\\d([.,]\\d+)?E\\+\\d\\d");
+
   private final CustomProvider provider;
   private final SourceDescription description;
   private final RequestHeaders headers;
@@ -81,6 +83,11 @@ final class ExportCheck {
                       Stream.concat(description.id().stream(), description.type().stream())
                           .toList(),
                       body)));
+    }
+    if (ROUNDED_ID.matcher(identified.eventId()).matches()) {
+      throw new BadRow(
+          "a spreadsheet has rounded the id to '%s'; use the original export, or format the column as text"
+              .formatted(identified.eventId()));
     }
     if (description.time().isPresent() && identified.eventTime().isEmpty()) {
       throw new BadRow(

@@ -113,6 +113,9 @@ final class ExportLoader {
     } else if (repeats > 1) {
       terminal.log("warning: " + repeats + " rows in all repeat an earlier one");
     }
+    if (!reader.header().isEmpty()) {
+      terminal.log("the columns are %.300s".formatted(String.join(", ", reader.header())));
+    }
   }
 
   /** Returns one response with the counts of all batches, or that of the first batch to fail. */

@@ -6,6 +6,7 @@ import dev.hookline.clients.HooklineException;
 import java.io.BufferedReader;
 import java.io.FilterReader;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.Reader;
 import java.io.UncheckedIOException;
 import java.nio.CharBuffer;
@@ -48,6 +49,7 @@ final class ExportReader {
   private final Charset encoding;
   private final CsvColumns.Options options;
   private final List<String> problems = new ArrayList<>();
+  private List<String> header = List.of();
   private long line;
   private long rowCharacters;
 
@@ -69,6 +71,11 @@ final class ExportReader {
   List<String> read(RowHandler rows) throws IOException {
     problems.clear();
     line = 0;
+    try (InputStream start = Files.newInputStream(file)) {
+      if (!encoding.equals(UTF_8) && new String(start.readNBytes(3), UTF_8).equals("\uFEFF")) {
+        throw HooklineException.checkFailed(file + " says that it is UTF-8; leave out --encoding");
+      }
+    }
     try (BufferedReader text =
         new BufferedReader(bounded(Files.newBufferedReader(file, encoding)))) {
       nextLine();
@@ -98,6 +105,11 @@ final class ExportReader {
     return List.copyOf(problems);
   }
 
+  /** Returns the columns that the last read has found, if it was a CSV file. */
+  List<String> header() {
+    return header;
+  }
+
   private void readJsonLines(BufferedReader text, RowHandler rows) throws IOException {
     for (String row;
         problems.size() < MAX_PROBLEMS && (row = text.readLine()) != null;
@@ -123,6 +135,7 @@ final class ExportReader {
       boolean isEmpty = cells.stream().allMatch(String::isBlank);
       if (!isEmpty && columns == null) {
         columns = new CsvColumns(cells, line, separator, options);
+        header = columns.names();
       } else if (!isEmpty && !columns.isHeader(cells)) {
         try {
           rows.accept(line, columns.toJson(cells));

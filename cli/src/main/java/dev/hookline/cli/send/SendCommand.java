@@ -108,10 +108,11 @@ public final class SendCommand extends ContextCommand implements Callable<Intege
       description = "The encoding of an export, such as windows-1252; ${DEFAULT-VALUE} by default.")
   private Charset encoding;
 
-  @Option(
-      names = "--decimal-point",
-      description = "Confirm that 1.250 in a CSV export is not 1250.")
+  @Option(names = "--decimal-point", description = "A CSV export writes 1250.5 as 1,250.5.")
   private boolean decimalPoint;
+
+  @Option(names = "--decimal-comma", description = "A CSV export writes 1250.5 as 1.250,5.")
+  private boolean decimalComma;
 
   @Option(names = "--json", description = "Print one JSON object.")
   private boolean json;
@@ -164,13 +165,22 @@ public final class SendCommand extends ContextCommand implements Callable<Intege
     return report(terminal, delivery, response);
   }
 
+  private CellNotation notation() {
+    if (decimalComma && decimalPoint) {
+      throw HooklineException.error("pass only one of --decimal-comma and --decimal-point");
+    } else if (decimalComma) {
+      return CellNotation.DECIMAL_COMMA;
+    }
+    return decimalPoint ? CellNotation.DECIMAL_POINT : CellNotation.UNKNOWN;
+  }
+
   private DeliveryResponse load(
       Terminal terminal,
       Path file,
       CustomProvider provider,
       Function<byte[], DeliveryResponse> gateway)
       throws IOException {
-    var options = new CsvColumns.Options(provider.description().hiddenPaths(), decimalPoint);
+    var options = new CsvColumns.Options(provider.description().hiddenPaths(), notation());
     ExportReader reader = new ExportReader(file, encoding, options);
     ExportLoader loader =
         new ExportLoader(

@@ -34,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -128,7 +129,7 @@ class SendExportTest {
         arguments(CSV + ",1772616600,x", "line 6: .*no value in 'id'"),
         arguments(CSV + "A 4,1772616600,x", "line 6: .*without spaces.*'A 4'"),
         arguments(CSV + "\nA-4,01/02/2024,x", "line 7: .*'01/02/2024' in 'at'"),
-        arguments("sep=,\n" + CSV + "A-4,4.3.2026 09:30,x", "line 7: .*'4.3.2026 09:30'"),
+        arguments("sep=,\n" + CSV + "A-4,4.3.26 09:30,x", "line 7: .*'4.3.26 09:30'"),
         arguments(CSV + "A-4,2026-03-04 09:30,x", "line 6: .*timeZone"),
         arguments(CSV + "A-4,1772616600", "line 6: the row has 2 cells"),
         arguments(CSV + "A-4,1772616600,x,y", "line 6: the row has 4 cells"),
@@ -139,7 +140,12 @@ class SendExportTest {
         arguments("Report,Orders\nAuthor,Ann\n" + CSV, "line 2: .*line 1.*Report, Orders"),
         arguments("id,at,id\n1,2,3", "line 1: .*two columns 'id'"),
         arguments("id,at,E-Mail\n1,1772616600,a", "line 1: .*hides 'email'.*'E-Mail'"),
-        arguments("id;at;x\n1;1772616600;1.250", "line 2: '1.250'.*1250.*--decimal-point"),
+        arguments("id,at,x\n1,1772616600,1.250", "line 2: '1.250'.*--decimal-point"),
+        arguments("id;at;x\n1;1772616600;12,50", "line 2: '12,50'.*--decimal-comma"),
+        arguments("id,at,x\n1,1772616600,\"1,250.00\"", "line 2: '1,250.00'.*--decimal-point"),
+        arguments(CSV + "at,id,buyer", "line 6: a second header"),
+        arguments(CSV + "1.23457E+15,1772616600,x", "line 6: .*rounded the id"),
+        arguments("id\tat\tx\n1\t1772616600\t\"a\n2\t1772616600\tb\"", "line 2: .*swallowed"),
         arguments("id,at\n", "no rows"));
   }
 
@@ -167,6 +173,45 @@ class SendExportTest {
     send("a.csv", CSV.getBytes(ISO_8859_1), "--encoding=windows-1252");
     assertThat(bodies()).containsExactly(JSON);
     assertThat(send("a.csv", "id;at;x\n1;1772616600;1.250", "--decimal-point").exitCode()).isZero();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"Customer.Phone", "customer.phone", "customer_phone", "phone"})
+  void aColumnThatANestedPathSeemsToHideIsRefused(String column) throws IOException {
+    describe("each: ., id: id, redact: [customer.phone]");
+    assertThat(send("a.csv", "id," + column + "\n1,555").err()).contains("hides 'customer.phone'");
+    assertThat(bodies()).isEmpty();
+  }
+
+  @Test
+  void aByteOrderMarkIsNeverTakenForText() throws IOException {
+    String file = "\uFEFF\"id\",at\n1,1772616600\n";
+    assertThat(send("a.csv", file, "--encoding=windows-1252").err()).contains("leave out");
+    send("a.csv", file + file.replace("1,", "2,"));
+    assertThat(bodies()).singleElement().asString().hasLineCount(2);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      --decimal-comma | -2.942,50         | -2942.50
+      --decimal-comma | 1 250,5           | 1250.5
+      --decimal-comma | 1.250             | 1250
+      --decimal-comma | 1.25              | 1.25
+      --decimal-comma | 007,5             | 007,5
+      --decimal-point | 1,250.00          | 1250.00
+      --decimal-point | 1.250             | 1.250
+      --decimal-point | 12,50             | 12,50
+      --decimal-point | 4.3.2026 9:30     | 2026-03-04 09:30
+      --decimal-point | 24.12.2026        | 2026-12-24
+      --decimal-point | 12.24.2026        | 12.24.2026
+      """)
+  void aCellGetsTheSpellingThatTablesRead(String option, String cell, String stored)
+      throws IOException {
+    send("a.csv", "id;at;x\n1;1772616600;" + cell, option);
+    assertThat(bodies()).singleElement().asString().contains("\"x\":\"" + stored + "\"");
   }
 
   @ParameterizedTest
@@ -228,7 +273,7 @@ class SendExportTest {
     PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream(), true, UTF_8);
     ExportLoader loader =
         new ExportLoader(
-            new ExportReader(file, UTF_8, new CsvColumns.Options(List.of(), false)),
+            new ExportReader(file, UTF_8, new CsvColumns.Options(List.of(), CellNotation.UNKNOWN)),
             new ExportCheck(provider, null),
             body -> new DeliveryResponse(status, ""),
             new Terminal(nowhere, nowhere, false, 0),

@@ -107,7 +107,8 @@ class LocalStackIT {
       strings = {
         "sink-clickhouse/docs/materialized-views.md",
         "docs/connect/own-webhooks.md",
-        "docs/connect/custom-sources.md"
+        "docs/connect/custom-sources.md",
+        "docs/connect/exports.md"
       })
   void everyCommandPrintsWhatTheGuideShows(String guide) throws IOException {
     Files.writeString(DIRECTORY.resolve(".variables"), "");
