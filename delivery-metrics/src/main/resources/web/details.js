@@ -142,6 +142,7 @@ async function events() {
     `Events of ${parameter("object") || parameter("entity")}`,
     parameter("explain") &&
       element("p", {}, element("a", { href: explanationLink() }, "← Back to the explanation")),
+    ...noteViews(table),
     table.rows.length > 0 && element("div", { class: "actions" }, csvButton(table, "Events")),
     table.rows.length > 0
       ? tableView(shown, "Events", payloadLink)

@@ -27,6 +27,8 @@ public record PanelReader(ClickHouseClient clickhouse, PeopleVisibility people) 
   /** The limit with which {@link #explain} lists every candidate, or else fails. */
   public static final int ALL_ROWS = Integer.MAX_VALUE;
 
+  private static final int MAX_EVENTS = 500;
+
   // This query reads unmerged rows: v_events would merge all events of the organisation first.
   private static final String EVENTS =
       """
@@ -35,7 +37,7 @@ public record PanelReader(ClickHouseClient clickhouse, PeopleVisibility people) 
         SELECT event_time, source, event_type, action, actor_login, event_id FROM internal_events_unmerged
         WHERE org = {org:String} AND entity_id = {entity:String}
         ORDER BY version DESC LIMIT 1 BY source, event_id)
-      ORDER BY at, event_id LIMIT 500
+      ORDER BY at, event_id LIMIT {limit:UInt32}
       """;
 
   /** Runs a panel's query, and reads its warnings if the panel shows them. */
@@ -154,7 +156,14 @@ public record PanelReader(ClickHouseClient clickhouse, PeopleVisibility people) 
    */
   public ResultTable events(PanelFilter filter, String entity) {
     Sql query = Sql.of(EVENTS).bind("org", filter.org()).bind("entity", entity);
-    return ResultTable.of(clickhouse.query(query), filter.range(), people);
+    ResultTable table =
+        ResultTable.of(clickhouse.query(query.bind("limit", MAX_EVENTS + 1)), filter.range(), people);
+    return table.rows().size() <= MAX_EVENTS
+        ? table
+        : new ResultTable(
+            table.columns(),
+            table.rows().subList(0, MAX_EVENTS),
+            List.of("Only the first " + MAX_EVENTS + " events are listed; v_events has all."));
   }
 
   private DoraSummary dora(PanelFilter filter) {

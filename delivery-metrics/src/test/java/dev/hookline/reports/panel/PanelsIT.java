@@ -232,6 +232,18 @@ class PanelsIT {
   }
 
   @Test
+  void aLongListOfEventsSaysThatItIsCut() {
+    client.text(
+        "INSERT INTO normalized_events (org, event_id, entity_id) SELECT 'busy', toString(number), 'issue:1' FROM numbers(501)",
+        "TSV");
+
+    assertThat(reader.events(filter("busy"), "issue:1").notes())
+        .singleElement()
+        .asString()
+        .contains("first 500");
+  }
+
+  @Test
   void aMetricWithoutDataHasNoShift() {
     PanelFilter filter = filter("large", "service", "s7", "from", "2026-03-02", "to", "2026-03-09");
 
