@@ -7,10 +7,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.cli.send.ExportReader.BadRow;
 import dev.hookline.provider.json.PayloadPath;
 import java.util.HashMap;
-import java.util.Map;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -52,9 +52,7 @@ final class CsvColumns {
 
   /** Where two files were joined, a byte order mark keeps the parser from removing the quotes. */
   private static List<String> namesIn(List<String> cells) {
-    return cells.stream()
-        .map(name -> AROUND_NAME.matcher(name).replaceAll("$1"))
-        .toList();
+    return cells.stream().map(name -> AROUND_NAME.matcher(name).replaceAll("$1")).toList();
   }
 
   /** Fails for a column that a path seems to mean, but that no path hides. */
