@@ -23,6 +23,12 @@ final class DuplicateFinder {
       OR payload_time = 0 AND (org, source, event_type, event_id) IN (
           SELECT org, source, event_type, event_id FROM normalized_events WHERE ${in_range} AND payload_time = 0))""";
 
+  /** Saves grouping all events. The set cannot spill to the disk, so it has a limit. */
+  private static final String SAME_IDENTITY =
+      "sipHash64(org, source, event_id) IN (SELECT sipHash64(org, source, event_id) FROM normalized_events WHERE ${in_range})";
+
+  private static final int MAX_IDENTITIES = 1_000_000;
+
   private static final String DUPLICATES =
       """
       WITH ${in_range} AS is_audited, (event_type, payload_time) AS key, (kafka_partition, kafka_offset) AS position
@@ -74,11 +80,18 @@ final class DuplicateFinder {
         text ->
             Sql.of(text + SETTINGS)
                 .with("hashes", HASHES)
-                .with("candidates", scope.kind() == AuditScope.Kind.NEW ? SAME_KEY : "true")
+                .with("candidates", candidates(scope))
                 .text();
     Sql count = scope.query(complete.apply("SELECT count() FROM (${hashes})"));
     if (clickHouse.one(count, Long.class) > 0) {
       clickHouse.forEach(scope.query(complete.apply(DUPLICATES)), Duplicate.class, reader);
     }
+  }
+
+  private static String candidates(AuditScope scope) {
+    if (scope.kind() == AuditScope.Kind.NEW) {
+      return SAME_KEY;
+    }
+    return scope.offsets().size() <= MAX_IDENTITIES ? SAME_IDENTITY : "true";
   }
 }

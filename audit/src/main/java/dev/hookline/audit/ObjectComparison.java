@@ -8,7 +8,6 @@ import dev.hookline.model.ModelObject;
 import dev.hookline.model.ObjectType;
 import dev.hookline.model.ObjectTypes;
 import dev.hookline.model.Origin;
-import dev.hookline.provider.custom.CustomSources;
 import dev.hookline.schema.DeletedRows;
 import dev.hookline.schema.Deletion;
 import dev.hookline.schema.objects.ObjectTable;
@@ -40,10 +39,6 @@ public final class ObjectComparison {
   static final int ROWS_PER_PASS = 2_000_000;
 
   private static final int MAX_PENDING_KEYS = 20_000;
-
-  /** An SQL condition that skips the events of custom sources, which never produce objects. */
-  private static final String MAY_HAVE_OBJECTS =
-      "NOT startsWith(source, '" + CustomSources.PREFIX + "')";
 
   /**
    * Selects rows by their event's identity, because a filter on offsets would hide a duplicate at
@@ -161,8 +156,7 @@ public final class ObjectComparison {
   }
 
   private void deriveObjects(UnaryOperator<String> filter) {
-    new StoredEventReader(clickHouse)
-        .read(page -> filter.apply(page) + " AND " + MAY_HAVE_OBJECTS, parameters(), this::compare);
+    new StoredEventReader(clickHouse).read(filter, parameters(), this::compare);
     pending.keySet().forEach(this::lookUp);
   }
 

@@ -1,15 +1,11 @@
 package dev.hookline.audit;
 
+import dev.hookline.clients.Parallel;
 import dev.hookline.clients.kafka.OffsetRanges;
 import dev.hookline.clients.kafka.OffsetRanges.Range;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.function.Function;
 import java.util.stream.LongStream;
 
@@ -21,36 +17,15 @@ final class ParallelSlices {
   /** A range is not split into slices smaller than this, because each slice costs extra queries. */
   private static final int MIN_RECORDS = 10_000;
 
-  /** The number of threads. Each keeps up to two ClickHouse cores busy. */
-  private static final int THREADS = Math.min(8, Runtime.getRuntime().availableProcessors());
-
   private ParallelSlices() {}
 
   /** Runs the comparison on each slice, and returns the results in the order of the offsets. */
-  static <T> List<T> map(OffsetRanges offsets, Function<OffsetRanges, T> comparison)
-      throws InterruptedException {
+  static <T> List<T> map(OffsetRanges offsets, Function<OffsetRanges, T> comparison) {
     long count =
         Math.max(
             (offsets.size() - 1) / MAX_RECORDS + 1,
-            Math.min(THREADS, offsets.size() / MIN_RECORDS));
-    ExecutorService threads = Executors.newFixedThreadPool(THREADS);
-    try {
-      List<Future<T>> running =
-          split(offsets, count).stream()
-              .map(slice -> threads.submit(() -> comparison.apply(slice)))
-              .toList();
-      List<T> results = new ArrayList<>();
-      for (Future<T> result : running) {
-        results.add(result.get());
-      }
-      return results;
-    } catch (ExecutionException e) {
-      throw e.getCause() instanceof RuntimeException cause
-          ? cause
-          : new IllegalStateException(e.getCause());
-    } finally {
-      threads.shutdownNow();
-    }
+            Math.min(Parallel.THREADS, offsets.size() / MIN_RECORDS));
+    return Parallel.map(split(offsets, count), comparison);
   }
 
   /** Splits offset ranges into this many consecutive slices. */

@@ -178,7 +178,9 @@ class SettingsTest {
           new String[] {
             "a key that is a list", "[servers]: k", "line 1: cannot be used: Expected a field name"
           },
-          new String[] {"a control character", "servers: k\1", "special characters are not allowed"});
+          new String[] {
+            "a control character", "servers: k\1", "special characters are not allowed"
+          });
 
   @ParameterizedTest(name = "{0}")
   @FieldSource("HOSTILE")

@@ -2,6 +2,7 @@ package dev.hookline.schema.objects;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.provider.custom.CustomSources;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -18,6 +19,10 @@ public final class StoredEventReader {
 
   /** The sorting key of {@code normalized_events}. */
   public static final String KEY = "org, source, event_type, payload_time, event_id";
+
+  /** The events that are read. Those of custom sources never produce objects. */
+  public static final String MAY_HAVE_OBJECTS =
+      "NOT startsWith(source, '" + CustomSources.PREFIX + "')";
 
   private static final List<String> KEY_COLUMNS = List.of(KEY.split(", ", -1));
   private static final String IN_MONTHS =
@@ -59,7 +64,9 @@ public final class StoredEventReader {
     this.maxPageRows = maxPageRows;
   }
 
-  /** Passes every event that was stored before the call, and some that are stored during it. */
+  /**
+   * Passes every such event that was stored before the call, and some that are stored during it.
+   */
   public void read(Consumer<StoredEvent> reader) {
     read(page -> "true", Map.of(), reader);
   }
@@ -73,7 +80,8 @@ public final class StoredEventReader {
    */
   public void read(
       UnaryOperator<String> filter, Map<String, Object> values, Consumer<StoredEvent> reader) {
-    UnaryOperator<String> filtered = page -> page + " AND " + filter.apply(page);
+    UnaryOperator<String> filtered =
+        page -> page + " AND " + MAY_HAVE_OBJECTS + " AND " + filter.apply(page);
     for (Months months : monthRanges(filtered.apply("true"), values)) {
       Map<String, Object> parameters = new HashMap<>(values);
       parameters.putAll(Map.of("first_month", months.first(), "last_month", months.last()));

@@ -82,7 +82,12 @@ public final class Rebuild {
     staging.create();
     Optional<String> waitFailure;
     try {
-      long total = writer.one(Sql.of("SELECT count() FROM normalized_events"), Long.class);
+      long total =
+          writer.one(
+              Sql.of(
+                  "SELECT count() FROM normalized_events WHERE "
+                      + StoredEventReader.MAY_HAVE_OBJECTS),
+              Long.class);
       new StoredEventReader(writer).read(event -> stage(event, staging, total));
       staging.flush();
       tables.forEach(table -> correct(table, staging));

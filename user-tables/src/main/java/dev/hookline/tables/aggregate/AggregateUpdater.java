@@ -8,10 +8,12 @@ import dev.hookline.clients.clickhouse.ClickHouseException;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.tables.MissingValues;
 import dev.hookline.tables.TableProgress;
+import dev.hookline.tables.TableState;
 import dev.hookline.tables.TableWatermark;
 import dev.hookline.tables.aggregate.AggregateBuild.Result;
 import dev.hookline.tables.typed.TypedTableUpdater;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -51,6 +53,7 @@ public final class AggregateUpdater {
 
   private boolean needsBuild;
   private @Nullable AggregateBuild build;
+  private @Nullable Instant backfillStart;
   private long buildStartNanos;
   private String failure = "";
   private volatile TableProgress progress;
@@ -127,7 +130,7 @@ public final class AggregateUpdater {
       }
       checkStoredParts(now.table(stored.name()));
       Optional<Sql> newRows = now.table(added.name()).newRows(added);
-      newRows.ifPresent(this::add);
+      newRows.map(rows -> withoutBackfill(rows, now)).ifPresent(this::add);
       added = now.table(added.name());
       boolean hasSwapped = continueBuild();
       if (hasSwapped) {
@@ -184,6 +187,18 @@ public final class AggregateUpdater {
       needsBuild |= build == null && (marker.isEmpty() || marker.equals(earlier));
     }
     stored = now;
+  }
+
+  /** While a rebuild waits for the end of a backfill, the older events are left to it. */
+  private Sql withoutBackfill(Sql newRows, FeedPosition now) {
+    if (!needsBuild || inputGeneration != 0) {
+      backfillStart = null;
+      return newRows;
+    }
+    backfillStart = backfillStart == null ? now.readAt() : backfillStart;
+    long since = backfillStart.minus(TableState.MAX_LAG).toEpochMilli();
+    return Sql.of("${new} AND toUnixTimestamp64Milli(received_at) >= " + since)
+        .with("new", newRows);
   }
 
   private void add(Sql newRows) {

@@ -1,7 +1,6 @@
 package dev.hookline.tables.typed;
 
 import dev.hookline.clients.Numbers;
-import dev.hookline.clients.changes.FeedPosition;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.model.Placeholders;
@@ -116,8 +115,12 @@ public final class LostRowFinder {
     return isIntact ? 0 : countMissingIn(page, ROWS_BY_ID);
   }
 
+  /** Only the months that lack a payload can have a lost row. */
   private List<Page> pages() {
-    return new TypedRowWriter(client, table).pages(FeedPosition.read(client).eventPartitions());
+    Sql months =
+        Sql.of(
+            "SELECT DISTINCT _partition_id FROM normalized_events WHERE payload_expired OR erased");
+    return new TypedRowWriter(client, table).pages(client.strings(months));
   }
 
   private long countMissingIn(Page page, String rows) {

@@ -27,13 +27,19 @@ final class PayloadSample {
   private static final String LATEST =
       """
       SELECT event_id, event_type, toValidUTF8(ifNull(payload, '')) AS json FROM normalized_events
-      PREWHERE (org, source, event_type, payload_time, event_id) IN (
+      PREWHERE toUnixTimestamp64Milli(received_at) >= {since:Int64} AND (org, source, event_type, payload_time, event_id) IN (
           SELECT org, source, event_type, payload_time, event_id FROM (
               SELECT org, source, event_type, payload_time, event_id, payload_size FROM normalized_events
-              WHERE ${in_scope} AND NOT payload.null
-              ORDER BY received_at DESC LIMIT 1000)
+              WHERE ${in_scope} AND NOT payload.null AND toUnixTimestamp64Milli(received_at) >= {since:Int64}
+              ORDER BY received_at DESC LIMIT 1000 SETTINGS max_block_size = 65536)
           QUALIFY sum(payload_size) OVER (ORDER BY payload_size ROWS UNBOUNDED PRECEDING) <= 67108864)
       LIMIT 1000 SETTINGS max_threads = 1, max_block_size = 16""";
+
+  /** Lets {@link #LATEST} skip the older events, which it would read in tiny blocks. */
+  private static final String SINCE =
+      """
+      SELECT toUnixTimestamp64Milli(min(received_at)) FROM (
+          SELECT received_at FROM normalized_events WHERE ${in_scope} AND NOT payload.null ORDER BY received_at DESC LIMIT 1000)""";
 
   private record Event(String eventId, String eventType, String json) {}
 
@@ -53,7 +59,11 @@ final class PayloadSample {
   /** Reads up to 1,000 payloads of these events. */
   static PayloadSample read(ClickHouseClient auditor, DraftScope scope) {
     PayloadSample sample = new PayloadSample();
-    auditor.forEach(Sql.of(LATEST).with("in_scope", scope.condition()), Event.class, sample::add);
+    long since = auditor.one(Sql.of(SINCE).with("in_scope", scope.condition()), Long.class);
+    auditor.forEach(
+        Sql.of(LATEST).with("in_scope", scope.condition()).bind("since", since),
+        Event.class,
+        sample::add);
     return sample;
   }
 

@@ -91,7 +91,7 @@ final class TypedRowWriter {
       JOIN (
           SELECT sipHash128(${row_key}, received_at) AS row,
               argMax(sipHash64(toString(tuple(event_time, ${columns}))), (version, _block_number)) AS stored
-          FROM ${table} PREWHERE ${page} AND ${key} BETWEEN {first_key:String} AND {last_key:String}
+          FROM ${table} PREWHERE ${page} AND ${range}
           WHERE bitShiftRight(version, 64) >= {revision:UInt64} GROUP BY row) AS stored_rows
       USING (row) WHERE expected != stored""";
 
@@ -99,7 +99,7 @@ final class TypedRowWriter {
       """
       SELECT count() FROM (
           SELECT sipHash128(${row_key}) AS row, version AS stored, ${is_checked} AS is_checked FROM ${table}
-          WHERE org = {org:String} AND _partition_id = {partition:String}
+          WHERE org = {org:String} AND _partition_id = {partition:String} AND ${range}
               AND (${row_key}) IN (SELECT ${event_key} FROM ${batch})) AS stored_rows
       JOIN (SELECT sipHash128(${event_key}) AS row, ${version} AS made FROM ${batch}) AS events USING (row)
       WHERE stored < made OR (stored = made AND NOT is_checked)""";
@@ -107,7 +107,15 @@ final class TypedRowWriter {
   private static final String BATCH =
       """
       ${events} AND org = {org:String} AND _partition_id = {partition:String}
-          AND ${key} BETWEEN {first_key:String} AND {last_key:String} AND ${condition}""";
+          AND ${range} AND ${condition}""";
+
+  /** Only the last condition is exact, and only the others can use the primary index. */
+  private static final String IN_RANGE =
+      """
+      event_type BETWEEN unhex({range_types:Array(String)}[1]) AND unhex({range_types:Array(String)}[2])
+          AND payload_time BETWEEN {range_earliest:DateTime64(3, 'UTC')} AND {range_latest:DateTime64(3, 'UTC')}
+          AND event_id BETWEEN unhex({range_ids:Array(String)}[1]) AND unhex({range_ids:Array(String)}[2])
+          AND ${key} BETWEEN {first_key:String} AND {last_key:String}""";
 
   /** The rest of the sorting key as one text, so that the payloads of a batch lie together. */
   private static final String KEY =
@@ -115,8 +123,11 @@ final class TypedRowWriter {
 
   private static final String BATCHES =
       """
-      SELECT org, partition, min(key) AS first_key, max(key) AS last_key, min(received_at) AS first_received FROM (
-          SELECT org, _partition_id AS partition, ${key} AS key, received_at,
+      SELECT org, partition, min(key) AS first_key, max(key) AS last_key, min(received_at) AS first_received,
+          [hex(min(event_type)), hex(max(event_type))] AS types, min(payload_time) AS earliest, max(payload_time) AS latest,
+          [hex(min(event_id)), hex(max(event_id))] AS ids
+      FROM (
+          SELECT org, _partition_id AS partition, ${key} AS key, received_at, event_type, payload_time, event_id,
               sum(${cost}) OVER (PARTITION BY org, partition ORDER BY key) AS total
           FROM ${events} AND ${condition})
       GROUP BY org, partition, intDiv(total - 1, {batch_cost:UInt64}) ORDER BY partition DESC, first_key""";
@@ -129,7 +140,7 @@ final class TypedRowWriter {
       """
       ${page} AND sipHash128(${event_key}, ${version}) NOT IN (
           SELECT sipHash128(${row_key}, arrayJoin([if(${is_checked}, version, 0), toUInt128(toUInt64(version))]))
-          FROM ${table} WHERE ${page})
+          FROM ${table} WHERE ${page} AND ${range})
       WHERE ${filter}""";
 
   private static final String IN_PAGE =
@@ -150,9 +161,20 @@ final class TypedRowWriter {
   /** An organisation's events in a partition that were received between two times, inclusive. */
   record Page(String org, String partition, Instant first, Instant last, long withoutPayload) {}
 
-  /** An organisation's events in a partition between two values of {@link #KEY}, inclusive. */
+  /**
+   * An organisation's events in a partition between two values of {@link #KEY}, inclusive, with the
+   * lowest and the highest value of each of its parts.
+   */
   record KeyRange(
-      String org, String partition, String firstKey, String lastKey, Instant firstReceived) {}
+      String org,
+      String partition,
+      String firstKey,
+      String lastKey,
+      Instant firstReceived,
+      List<String> types,
+      Instant earliest,
+      Instant latest,
+      List<String> ids) {}
 
   /** The events of one insert: those of the range that meet the SQL condition. */
   record Batch(KeyRange range, Sql condition) {}
@@ -210,7 +232,7 @@ final class TypedRowWriter {
   /** Splits the events that meet an SQL condition into batches. */
   List<Batch> batches(Sql condition) {
     Sql ranges =
-        complete(Sql.of(BATCHES).with("condition", condition))
+        complete(Sql.of(BATCHES).with("condition", condition).with("range", "true"))
             .with("cost", COST)
             .bind(
                 "column_count",
@@ -332,11 +354,19 @@ final class TypedRowWriter {
   }
 
   private Sql forBatch(String statement, Batch batch) {
-    return complete(Sql.of(statement).with("batch", BATCH).with("condition", batch.condition()))
+    return complete(
+            Sql.of(statement)
+                .with("batch", BATCH)
+                .with("condition", batch.condition())
+                .with("range", IN_RANGE))
         .bind("org", batch.range().org())
         .bind("partition", batch.range().partition())
         .bind("first_key", batch.range().firstKey())
-        .bind("last_key", batch.range().lastKey());
+        .bind("last_key", batch.range().lastKey())
+        .bind("range_types", batch.range().types())
+        .bind("range_earliest", batch.range().earliest())
+        .bind("range_latest", batch.range().latest())
+        .bind("range_ids", batch.range().ids());
   }
 
   /** Fills in the names and conditions of this table. */

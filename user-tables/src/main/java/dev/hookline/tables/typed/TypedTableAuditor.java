@@ -1,6 +1,7 @@
 package dev.hookline.tables.typed;
 
 import dev.hookline.clients.Numbers;
+import dev.hookline.clients.Parallel;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.model.Placeholders;
@@ -100,21 +101,25 @@ public final class TypedTableAuditor {
   }
 
   private TableComparison findWrongValues(Consumer<Batch> withWrongValues) {
+    return Parallel.map(rows.pages(partitions()), page -> findWrongValues(page, withWrongValues))
+        .stream()
+        .reduce(TableComparison.NONE, TableComparison::plus);
+  }
+
+  private TableComparison findWrongValues(Page page, Consumer<Batch> withWrongValues) {
     TableComparison result = TableComparison.NONE;
-    for (Page page : rows.pages(partitions())) {
-      Sql events =
-          complete(IS_VERIFIABLE)
-              .with("page", TypedRowWriter.inPage(page))
-              .bind("placeholder", Placeholders.ANY.pattern());
-      for (Batch batch : rows.batches(events)) {
-        WrongValues wrong = rows.findWrongValues(page, batch);
-        if (wrong.rows() > 0) {
-          withWrongValues.accept(batch);
-          String example =
-              example(wrong.rows(), "wrong", page.partition(), wrong.example())
-                  + "run 'hookline rebuild'";
-          result = result.plus(new TableComparison(0, 0, wrong.rows(), List.of(example)));
-        }
+    Sql events =
+        complete(IS_VERIFIABLE)
+            .with("page", TypedRowWriter.inPage(page))
+            .bind("placeholder", Placeholders.ANY.pattern());
+    for (Batch batch : rows.batches(events)) {
+      WrongValues wrong = rows.findWrongValues(page, batch);
+      if (wrong.rows() > 0) {
+        withWrongValues.accept(batch);
+        String example =
+            example(wrong.rows(), "wrong", page.partition(), wrong.example())
+                + "run 'hookline rebuild'";
+        result = result.plus(new TableComparison(0, 0, wrong.rows(), List.of(example)));
       }
     }
     return result;

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Collection;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -40,13 +41,16 @@ public final class TypedTableFiller {
   private static final class Backlog {
     final Queue<Batch> newEvents = new ArrayDeque<>();
     final Queue<Batch> olderEvents = new ArrayDeque<>();
-    final Queue<Page> uncompared = new ArrayDeque<>();
+    final Deque<Page> uncompared = new ArrayDeque<>();
 
     /** The time of the position after which the queued new events were inserted. */
     long queuedSince;
 
     /** Whether rows of older events are missing, or were never looked for. */
     boolean mayLackOlderRows;
+
+    /** Whether this comparison has replaced a row. Its later batches then need not be checked. */
+    boolean replacesRows;
 
     boolean isEmpty() {
       return newEvents.isEmpty() && !isComparing();
@@ -81,6 +85,7 @@ public final class TypedTableFiller {
   private long recountedNanos = System.nanoTime();
   private long generation = System.nanoTime();
   private long replacements;
+  private boolean isOldestFirst;
 
   /** Plans the comparison of the events up to a position. */
   public TypedTableFiller(ClickHouseClient writer, TypedTable table, FeedPosition position) {
@@ -90,6 +95,11 @@ public final class TypedTableFiller {
     this.position = position;
     planComparison();
     backlogs.values().forEach(backlog -> backlog.mayLackOlderRows = true);
+  }
+
+  /** Compares from the other end, so that this filler and the worker's share a backfill. */
+  void startWithOldest() {
+    isOldestFirst = true;
   }
 
   /** Returns whether this filler can go on. Otherwise, and after any failure, make a new filler. */
@@ -253,13 +263,14 @@ public final class TypedTableFiller {
       rows.insert(batch);
     } else if (!backlog.olderEvents.isEmpty()) {
       Batch batch = backlog.olderEvents.remove();
-      if (rows.replacesRows(batch)) {
+      backlog.replacesRows = backlog.replacesRows || rows.replacesRows(batch);
+      if (backlog.replacesRows) {
         replacements++;
       }
       rows.insert(batch);
       generation++;
     } else {
-      Page page = backlog.uncompared.remove();
+      Page page = isOldestFirst ? backlog.uncompared.removeLast() : backlog.uncompared.remove();
       backlog.olderEvents.addAll(rows.missingBatches(page, lostRows.isFillable()));
       backlog.mayLackOlderRows |= !backlog.olderEvents.isEmpty();
       long lost = lostRows.count(page);
@@ -268,6 +279,7 @@ public final class TypedTableFiller {
       }
     }
     backlog.mayLackOlderRows &= backlog.isComparing();
+    backlog.replacesRows &= backlog.isComparing();
   }
 
   private boolean hasQueuedNewEvents(String org) {

@@ -270,6 +270,7 @@ public final class TypedTableMigrator {
     ClickHouseClient patient = client.withTimeout(PAGE_TIMEOUT);
     FeedPosition position = FeedPosition.read(client);
     TypedTableFiller filler = new TypedTableFiller(patient, table, position);
+    filler.startWithOldest();
     filler.fill(position, FILL_TIME);
     if (!filler.isIdle()) {
       return List.of("the worker is still adding older events, see 'hookline status'");

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hookline.clients.HooklineException;
+import dev.hookline.clients.Parallel;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.ClickHouseException;
 import dev.hookline.clients.clickhouse.QueryWords;
@@ -77,9 +78,8 @@ public final class TypedTables {
           Sql.of("(${wanted}) AND ${fillable}")
               .with("wanted", events)
               .with("fillable", new LostRowFinder(writer, table).isFillable());
-      for (TypedRowWriter.Page page : rows.pages(partitions)) {
-        rows.missingBatches(page, fillable).forEach(rows::insert);
-      }
+      Parallel.map(rows.pages(partitions), page -> rows.missingBatches(page, fillable))
+          .forEach(batches -> batches.forEach(rows::insert));
       return Optional.empty();
     } catch (ClickHouseException e) {
       if (ClickHouseException.isTransient(e)) {

@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hookline.clients.changes.FeedPosition;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.standalone.servers.ServerType;
+import dev.hookline.tables.TableUpdater;
 import dev.hookline.tables.UserTables;
 import dev.hookline.testsupport.junit.ServersExtension;
+import dev.hookline.testsupport.proxy.ClickHouseProxy;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -84,6 +87,40 @@ class TypedTableFillerIT {
     shop.fill(paused);
 
     assertThat(shop.read("cents")).containsExactly("7");
+  }
+
+  @Test
+  void eachOfManyBatchesReadsOnlyItsPartOfTheMonth() throws IOException {
+    shop.run(
+        """
+        INSERT INTO normalized_events (org, source, event_id, payload_time, payload, payload_size)
+        SELECT 'acme', 'custom-shop', toString(number), toDateTime('2024-03-01') + number, '{"cents": 1}', 2000
+        FROM numbers(100000)""");
+    try (ClickHouseProxy proxy = new ClickHouseProxy(STACK.clickHouse().httpUrl())) {
+      new OrdersTable(MigratedDatabase.writerAt(proxy.address(), STACK.clickHouse()), folder)
+          .fill();
+
+      assertThat(proxy.rowsRead()).isLessThan(1_200_000);
+    }
+    assertThat(sum("acme")).containsExactly("100000");
+  }
+
+  @Test
+  void aStateThatWaitsForABackfillGetsOnlyTheNewEvents() throws IOException {
+    shop.apply(OrdersTable.FILE + "key: [cents]");
+    TableUpdater backfilling = new TableUpdater(shop.writer(), neverEnds -> {}, Runnable::run);
+    backfilling.poll();
+    long now = Duration.between(Instant.parse("2024-03-02T00:00:00Z"), Instant.now()).toSeconds();
+    shop.store("custom-shop", "paid", "old", 0, 0, "{\"cents\": 1}");
+    shop.store("custom-shop", "paid", "new", 0, (int) now, "{\"cents\": 2}");
+    shop.fill();
+    String state = "SELECT cents FROM migrated_own.orders_current ORDER BY cents";
+
+    backfilling.poll();
+    assertThat(shop.run(state)).containsExactly("2");
+
+    shop.catchUp(shop.newUpdater());
+    assertThat(shop.run(state)).containsExactly("1", "2");
   }
 
   private void takeTurns(TypedTableFiller filler, int turns) {
