@@ -2,6 +2,7 @@ package dev.hookline.tables;
 
 import dev.hookline.clients.clickhouse.Sql;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** Some rows in one partition of a user's table, and the values to erase in them. */
 public interface ErasureScope {
@@ -11,6 +12,13 @@ public interface ErasureScope {
 
   /** Returns SQL conditions that split the rows into pages, each of which fits into memory. */
   List<Sql> pages();
+
+  /**
+   * Runs a query whose <code>${may_match}</code> may skip the rows without an erased value.
+   *
+   * @param texts SQL for the values of a row, each as a String
+   */
+  <T> void search(Sql query, List<String> texts, Class<T> type, Consumer<T> reader);
 
   /** Returns whether a text, or a number as text, from an event of a source has an erased value. */
   boolean matches(String source, String column, String value);

@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
@@ -68,6 +69,7 @@ public final class ClickHouseClient {
   private final Duration timeout;
   private final Map<String, String> commonSettings;
   private final boolean hasServerTimeout;
+  private final Optional<List<String>> privateStrings;
   private final Semaphore querySlots = new Semaphore(MAX_CONCURRENT_QUERIES, true);
 
   /** Reads exactly one row of a result in RowBinary. */
@@ -88,7 +90,15 @@ public final class ClickHouseClient {
    */
   public ClickHouseClient(
       URI url, String user, String password, String database, Duration timeout) {
-    this(url, user, password, database, timeout, Map.of(), /* hasServerTimeout= */ false);
+    this(
+        url,
+        user,
+        password,
+        database,
+        timeout,
+        Map.of(),
+        /* hasServerTimeout= */ false,
+        Optional.empty());
   }
 
   private ClickHouseClient(
@@ -98,7 +108,9 @@ public final class ClickHouseClient {
       String database,
       Duration timeout,
       Map<String, String> commonSettings,
-      boolean hasServerTimeout) {
+      boolean hasServerTimeout,
+      Optional<List<String>> privateStrings) {
+    this.privateStrings = privateStrings;
     this.hasServerTimeout = hasServerTimeout;
     this.commonSettings = commonSettings;
     this.url = url;
@@ -111,7 +123,7 @@ public final class ClickHouseClient {
   /** Returns a copy of this client in which each statement has the given timeout. */
   public ClickHouseClient withTimeout(Duration timeout) {
     return new ClickHouseClient(
-        url, user, password, database, timeout, commonSettings, hasServerTimeout);
+        url, user, password, database, timeout, commonSettings, hasServerTimeout, privateStrings);
   }
 
   /**
@@ -120,7 +132,14 @@ public final class ClickHouseClient {
    */
   public ClickHouseClient withServerTimeout() {
     return new ClickHouseClient(
-        url, user, password, database, timeout, commonSettings, /* hasServerTimeout= */ true);
+        url,
+        user,
+        password,
+        database,
+        timeout,
+        commonSettings,
+        /* hasServerTimeout= */ true,
+        privateStrings);
   }
 
   /**
@@ -131,7 +150,8 @@ public final class ClickHouseClient {
     Map<String, String> all = new HashMap<>(commonSettings);
     all.keySet().retainAll(List.of("log_comment"));
     all.putAll(settings);
-    return new ClickHouseClient(url, user, password, database, timeout, all, hasServerTimeout);
+    return new ClickHouseClient(
+        url, user, password, database, timeout, all, hasServerTimeout, privateStrings);
   }
 
   /** Returns a copy of this client that also sends this query setting with every statement. */
@@ -139,6 +159,23 @@ public final class ClickHouseClient {
     Map<String, String> all = new HashMap<>(commonSettings);
     all.put(name, value);
     return withSettings(all);
+  }
+
+  /**
+   * Returns a copy that passes strings to each query without the server logging them, so use it for
+   * personal data. They are sent as an external table, because query parameters are logged. A query
+   * reads them as an array with {@code (SELECT strings FROM private)}.
+   */
+  public ClickHouseClient withPrivate(List<String> strings) {
+    return new ClickHouseClient(
+        url,
+        user,
+        password,
+        database,
+        timeout,
+        commonSettings,
+        hasServerTimeout,
+        Optional.of(strings));
   }
 
   public URI url() {
@@ -226,23 +263,6 @@ public final class ClickHouseClient {
     readJsonRows(
         post(sql, "JSONEachRow", RowMapper.settings(type)),
         row -> reader.accept(RowMapper.map(row, type)));
-  }
-
-  /**
-   * Like {@link #forEach}, but passes {@code strings} to the query without the server logging them,
-   * so use it for personal data. They are sent as an external table, because query parameters are
-   * logged. The query reads them as an array with {@code (SELECT strings FROM private)}.
-   */
-  public <T> void forEachWithPrivate(
-      Sql sql, List<String> strings, Class<T> type, Consumer<T> reader) {
-    Map<String, String> arguments = new HashMap<>(RowMapper.settings(type));
-    arguments.put("private_structure", "strings Array(String)");
-    arguments.put("private_format", "JSONCompactEachRow");
-    byte[] row = JSON.valueToTree(List.of(strings)).toString().getBytes(UTF_8);
-    HttpEntity table =
-        sql.toForm().addBinaryBody("private", row, DEFAULT_BINARY, "private").build();
-    readJsonRows(
-        post(table, "JSONEachRow", arguments), found -> reader.accept(RowMapper.map(found, type)));
   }
 
   /**
@@ -346,6 +366,15 @@ public final class ClickHouseClient {
   }
 
   private Http.StreamedResponse post(Sql sql, String format, Map<String, String> settings) {
+    if (privateStrings.isPresent()) {
+      Map<String, String> arguments = new HashMap<>(settings);
+      arguments.put("private_structure", "strings Array(String)");
+      arguments.put("private_format", "JSONCompactEachRow");
+      byte[] row = JSON.valueToTree(List.of(privateStrings.get())).toString().getBytes(UTF_8);
+      HttpEntity table =
+          sql.toForm().addBinaryBody("private", row, DEFAULT_BINARY, "private").build();
+      return post(table, format, arguments);
+    }
     HttpEntity body =
         sql.parameters().isEmpty() ? new StringEntity(sql.text(), UTF_8) : sql.toForm().build();
     return post(body, format, settings);

@@ -81,13 +81,13 @@ class ClickHouseClientIT {
     List<String> texts = List.of("", "it's \\'", "a\r\n--b\0", "请\"", "zquill");
     Sql select = Sql.of("SELECT arrayJoin((SELECT strings FROM private))");
     List<String> returned = new ArrayList<>();
-    client.forEachWithPrivate(select, texts, String.class, returned::add);
+    client.withPrivate(texts).forEach(select, String.class, returned::add);
     assertThat(returned).isEqualTo(texts);
 
     Sql failing =
         Sql.of("SELECT sleep(9), {bound:String}, (SELECT strings FROM private)")
             .bind("bound", "corvid");
-    assertThatThrownBy(() -> client.forEachWithPrivate(failing, texts, String.class, row -> {}))
+    assertThatThrownBy(() -> client.withPrivate(texts).forEach(failing, String.class, row -> {}))
         .isInstanceOf(ClickHouseException.class);
 
     await()

@@ -104,9 +104,10 @@ final class AmbiguousLoginDetector {
     Scrubber everywhere = Scrubber.forPreview(List.of(new Term(login, false, "")));
     boolean titlesMeanThePerson = isDerivedFromName(login);
     List<String> uses = new ArrayList<>();
-    clickHouse.forEachWithPrivate(
+    ClickHouseClient withNames =
+        clickHouse.withPrivate(Stream.concat(Stream.of(login), person.stream()).toList());
+    withNames.forEach(
         Sql.of(USES_BY_OTHERS),
-        Stream.concat(Stream.of(login), person.stream()).toList(),
         Use.class,
         use -> {
           String text = Term.lower(use.text());

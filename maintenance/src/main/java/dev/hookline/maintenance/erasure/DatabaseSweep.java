@@ -49,6 +49,11 @@ final class DatabaseSweep {
     this.progress = progress;
   }
 
+  /** Leaves the rows after a position to the next sweep too. */
+  void markOnlyUpTo(FeedPosition position) {
+    swept.limitTo(position);
+  }
+
   /**
    * Replaces the erased strings in the tables, and returns the number of changed rows by table.
    * {@code normalized_events} must be first in the list.

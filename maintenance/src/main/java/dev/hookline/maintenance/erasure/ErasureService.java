@@ -99,6 +99,11 @@ public final class ErasureService implements AutoCloseable {
   private final Optional<OutboxSweep> outbox;
   private final Set<String> warnings = new LinkedHashSet<>();
 
+  /** The terms that were added since the last sweep, and those of their hashes that were new. */
+  private final List<Term> added = new ArrayList<>();
+
+  private final Set<Erasure> addedErasures = new HashSet<>();
+
   /**
    * Whether the hourly activity per person must be recomputed. It starts as true, because another
    * process may have been killed between sweeping the tables and recomputing the activity.
@@ -240,8 +245,11 @@ public final class ErasureService implements AutoCloseable {
   /** Records the terms as erased, permanently. Every later sweep replaces them, in any process. */
   public void add(List<Term> terms) {
     directory.require();
-    ErasureKey key = store.key(store.synchronize(List.of()));
-    store.synchronize(terms.stream().map(key::erasureOf).toList());
+    Set<Erasure> earlier = store.synchronize(List.of());
+    List<Erasure> erasures = terms.stream().map(store.key(earlier)::erasureOf).toList();
+    store.synchronize(erasures);
+    erasures.stream().filter(erasure -> !earlier.contains(erasure)).forEach(addedErasures::add);
+    added.addAll(terms);
   }
 
   /** Replaces the erased strings in all rows. Use it after a new erasure, and after a restore. */
@@ -328,15 +336,35 @@ public final class ErasureService implements AutoCloseable {
     if (erasures.isEmpty()) {
       return Map.of();
     }
-    Scrubber scrubber = new Scrubber(store.key(erasures), erasures);
+    ErasureKey key = store.key(erasures);
+    List<Term> known = allRows ? List.copyOf(added) : List.of();
+    Set<Erasure> newErasures = Set.copyOf(addedErasures);
+    added.clear();
+    addedErasures.clear();
+    Scrubber scrubber = new Scrubber(key, erasures);
     List<MergeTreeTable> tables = sweptTables(allRows);
     if (allRows && ApplicationSchema.INSTALLED.isEmpty()) {
       warnOfUnknownTables(tables);
     }
-    DatabaseSweep sweep = new DatabaseSweep(writer, scrubber, hash(erasures), userTables, progress);
     boolean wasInterrupted = needsRecount;
     needsRecount = true;
-    Map<String, Long> counts = sweep.sweepTables(tables, allRows);
+    Map<String, Long> counts = new LinkedHashMap<>();
+    CandidateFilter candidates = known.isEmpty() ? CandidateFilter.NONE : CandidateFilter.of(known);
+    Set<Erasure> others = new HashSet<>(erasures);
+    others.removeAll(newErasures);
+    Optional<FeedPosition> limit = Optional.empty();
+    if (!candidates.equals(CandidateFilter.NONE) && !others.isEmpty()) {
+      // The filter knows nothing of the other erasures, so the rows that they lack go first.
+      limit = Optional.of(FeedPosition.read(writer));
+      DatabaseSweep first = new DatabaseSweep(writer, scrubber, hash(others), userTables, progress);
+      counts.putAll(first.sweepTables(tables, /* allRows= */ false));
+      candidates = first.failures().isEmpty() ? candidates : CandidateFilter.NONE;
+    }
+    DatabaseSweep sweep =
+        new DatabaseSweep(
+            writer, new Scrubber(key, erasures, candidates), hash(erasures), userTables, progress);
+    limit.ifPresent(sweep::markOnlyUpTo);
+    sweep.sweepTables(tables, allRows).forEach((table, rows) -> count(counts, table, rows));
     if (wasInterrupted || !counts.isEmpty()) {
       recountHours();
     }

@@ -1,6 +1,7 @@
 package dev.hookline.maintenance.erasure;
 
 import java.math.BigDecimal;
+import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
@@ -10,7 +11,7 @@ final class NumberNotation {
   private static final Pattern NUMBER = Pattern.compile("-?\\d++(\\.\\d++)?+([eE][-+]?\\d++)?+");
 
   /** Matches a number with a fraction or an exponent, but no part of a version or an IP address. */
-  static final Pattern NOT_PLAIN =
+  private static final Pattern NOT_PLAIN =
       Pattern.compile(
           "\\d(?<![\\w.]\\d)\\d{0,999}+(?=\\.\\d|[eE])(\\.\\d{1,999}+)?+([eE][-+]?0*\\d{1,3})?(?!\\w|\\.\\d)");
 
@@ -20,7 +21,17 @@ final class NumberNotation {
     return NUMBER.matcher(text).matches();
   }
 
-  /** Returns the plain form of a match of {@link #NOT_PLAIN}. */
+  /** Returns the numbers with a fraction or an exponent. A loop rules out most texts sooner. */
+  static List<MatchResult> findNotPlain(String text) {
+    for (int i = 1; i < text.length(); i++) {
+      if (Character.isDigit(text.charAt(i - 1)) && ".eE".indexOf(text.charAt(i)) >= 0) {
+        return NOT_PLAIN.matcher(text).results().toList();
+      }
+    }
+    return List.of();
+  }
+
+  /** Returns the plain form of a result of {@link #findNotPlain}. */
   static String plain(MatchResult number) {
     return new BigDecimal(number.group()).stripTrailingZeros().toPlainString();
   }

@@ -23,14 +23,14 @@ import java.util.stream.Collectors;
  */
 final class PartitionSweep {
 
-  private static final int MAX_PAGE_ROWS = 20_000;
+  private static final int MAX_PAGE_ROWS = 100_000;
 
   /**
-   * An SQL aggregate that counts rows towards {@link #MAX_PAGE_ROWS}. Every 10 kB of payload counts
+   * An SQL aggregate that counts rows towards {@link #MAX_PAGE_ROWS}. Every 2 kB of payload counts
    * as an extra row, which limits a page to about 200 MB.
    */
   private static final String ROWS_WITH_PAYLOADS =
-      "count() + intDiv(sum(if(payload.null, 0, payload_size)), 10000)";
+      "count() + intDiv(sum(if(payload.null, 0, payload_size)), 2000)";
 
   private static final int MAX_ROUNDS = 5;
 
@@ -42,6 +42,7 @@ final class PartitionSweep {
   }
 
   private final ClickHouseClient writer;
+  private final ClickHouseClient reader;
   private final Scrubber scrubber;
   private final SweptRows rows;
   private final List<Column> columns;
@@ -61,6 +62,7 @@ final class PartitionSweep {
                 writer, rows.bind(rows.table().quoted() + " WHERE " + rows.condition()))
             : PayloadBlocks.MAX_ROWS;
     this.writer = writer;
+    this.reader = scrubber.candidates().reader(writer);
     this.scrubber = scrubber;
     this.rows = rows;
     this.columns = SweptRows.textColumns(rows.table());
@@ -100,16 +102,18 @@ final class PartitionSweep {
 
   private void search(List<Column> searched, Page page, RemainingNameCollector remainders) {
     record Value(String searchedText, int searchedIndex) {}
+    List<String> texts =
+        searched.stream().map(Column::quoted).map("ifNull(toString(%s), '')"::formatted).toList();
     StringJoiner values = new StringJoiner(", ");
     for (int i = 0; i < searched.size(); i++) {
-      values.add("(ifNull(toString(%s), ''), %d)".formatted(searched.get(i).quoted(), i));
+      values.add("(%s, %d)".formatted(texts.get(i), i));
     }
     String expressions =
         "DISTINCT toValidUTF8((arrayJoin([%s]) AS searched_pair).1) AS searched_text, searched_pair.2 AS searched_index"
             .formatted(values);
     if (!searched.isEmpty()) {
-      writer.forEach(
-          select(expressions, page),
+      reader.forEach(
+          select(expressions, page, texts),
           Value.class,
           value ->
               remainders.search(value.searchedText(), place(searched.get(value.searchedIndex()))));
@@ -120,10 +124,18 @@ final class PartitionSweep {
     return rows.table().name() + "." + column.name();
   }
 
-  private Sql select(String expressions, Page page) {
+  /**
+   * Selects from the rows of a page in which one of the texts may have an erased string. Without
+   * PREWHERE, each page would read the whole partition.
+   */
+  private Sql select(String expressions, Page page, List<String> texts) {
     return Sql.of(
-            "SELECT %s FROM %s WHERE ${page} SETTINGS max_block_size = %d, max_threads = 2"
-                .formatted(expressions, rows.table().quoted(), blockRows))
+            "SELECT %s FROM %s PREWHERE ${page} WHERE %s SETTINGS max_block_size = %d, max_threads = 2"
+                .formatted(
+                    expressions,
+                    rows.table().quoted(),
+                    scrubber.candidates().condition(texts),
+                    blockRows))
         .with("page", condition(page));
   }
 
@@ -214,10 +226,15 @@ final class PartitionSweep {
             .collect(Collectors.joining(", "));
     String source = rows.table().hasColumn("source") ? "ifNull(toString(source), '')" : "''";
     AtomicLong dirtyRows = new AtomicLong();
-    writer.binaryRows(
-        select(source + ", " + arrays, page),
+    reader.binaryRows(
+        select(source + ", " + arrays, page, columns.stream().map(PartitionSweep::asText).toList()),
         in -> dirtyRows.addAndGet(scanRow(in, visitor) ? 1 : 0));
     return dirtyRows.get();
+  }
+
+  private static String asText(Column column) {
+    return (SweptRows.isArray(column) ? "arrayStringConcat(%s, ' ')" : "ifNull(%s, '')")
+        .formatted(column.quoted());
   }
 
   private boolean scanRow(DataInputStream in, ValueVisitor visitor) throws IOException {
@@ -226,6 +243,9 @@ final class PartitionSweep {
     for (int i = 0; i < columns.size(); i++) {
       for (int remaining = RowBinary.readLength(in); remaining > 0; remaining--) {
         byte[] stored = RowBinary.readBytes(in);
+        if (stored.length == 0) {
+          continue;
+        }
         String value = new String(stored, UTF_8);
         String scrubbed = scrub(source, i, value);
         boolean isChanged = !scrubbed.equals(value);

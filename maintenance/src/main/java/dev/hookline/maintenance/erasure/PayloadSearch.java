@@ -45,9 +45,9 @@ final class PayloadSearch {
           Sql.of("normalized_events WHERE _partition_id = {partition:String}")
               .bind("partition", month);
       PayloadBlocks.limit(clickHouse, rows)
-          .forEachWithPrivate(
+          .withPrivate(needles)
+          .forEach(
               Sql.of(PAYLOADS).bind("partition", month).bind("read_all", readAll),
-              needles,
               String.class,
               reader);
     }

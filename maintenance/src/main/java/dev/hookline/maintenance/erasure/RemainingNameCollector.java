@@ -63,6 +63,11 @@ public final class RemainingNameCollector {
     return NumberNotation.isNumber(number) ? Stream.concat(words, Stream.of(number)) : words;
   }
 
+  /** Returns what it searches for, in lower case and without accents. */
+  List<String> names() {
+    return names;
+  }
+
   /** Returns whether any of the names is a number, so that numeric values must be searched too. */
   boolean seeksNumbers() {
     return seeksNumbers;
@@ -93,9 +98,7 @@ public final class RemainingNameCollector {
           String text = DecodedText.of(string).text();
           searchText(text, place);
           if (seeksNumbers) {
-            NumberNotation.NOT_PLAIN
-                .matcher(text)
-                .results()
+            NumberNotation.findNotPlain(text)
                 .forEach(number -> searchText(NumberNotation.plain(number), place));
           }
           return string;

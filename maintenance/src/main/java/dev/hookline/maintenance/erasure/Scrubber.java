@@ -24,7 +24,6 @@ import java.util.regex.Pattern;
  */
 final class Scrubber {
 
-  private static final int MAX_CACHED_LOOKUPS = 200_000;
   private static final int MAX_CONTEXT_CHARS = 100;
 
   /**
@@ -55,9 +54,9 @@ final class Scrubber {
   private record Match(int start, int end, Erasure erasure) {}
 
   private final ErasureKey key;
+  private final CandidateFilter candidates;
   private final Map<String, Erasure> erasuresByHash = new HashMap<>();
   private final BitSet lengths = new BitSet();
-  private final Map<String, Optional<Erasure>> lookups = new HashMap<>();
 
   /**
    * Creates a scrubber for the given erasures. If two erasures of the same string disagree on
@@ -65,7 +64,13 @@ final class Scrubber {
    * replaced in more places.
    */
   Scrubber(ErasureKey key, Collection<Erasure> erasures) {
+    this(key, erasures, CandidateFilter.NONE);
+  }
+
+  /** Creates a scrubber for a sweep that needs to read only some texts. */
+  Scrubber(ErasureKey key, Collection<Erasure> erasures, CandidateFilter candidates) {
     this.key = key;
+    this.candidates = candidates;
     for (Erasure erasure : erasures) {
       erasuresByHash.merge(
           erasure.hash(), erasure, (first, second) -> first.isWord() ? second : first);
@@ -79,7 +84,12 @@ final class Scrubber {
    */
   static Scrubber forPreview(List<Term> terms) {
     ErasureKey key = new ErasureKey("no hash of a preview is kept");
-    return new Scrubber(key, terms.stream().map(key::erasureOf).toList());
+    return new Scrubber(
+        key, terms.stream().map(key::erasureOf).toList(), CandidateFilter.of(terms));
+  }
+
+  CandidateFilter candidates() {
+    return candidates;
   }
 
   /**
@@ -164,7 +174,7 @@ final class Scrubber {
         }
       }
     }
-    for (MatchResult number : NumberNotation.NOT_PLAIN.matcher(text).results().toList()) {
+    for (MatchResult number : NumberNotation.findNotPlain(text)) {
       String plain = NumberNotation.plain(number);
       if (lengths.get(plain.length())) {
         lookUp(plain)
@@ -176,11 +186,7 @@ final class Scrubber {
   }
 
   private Optional<Erasure> lookUp(String candidate) {
-    if (lookups.size() >= MAX_CACHED_LOOKUPS) {
-      lookups.clear();
-    }
-    return lookups.computeIfAbsent(
-        candidate, text -> Optional.ofNullable(erasuresByHash.get(key.hash(text))));
+    return Optional.ofNullable(erasuresByHash.get(key.hash(candidate)));
   }
 
   private static boolean identifiesPerson(String text, Match match, FieldRole role) {

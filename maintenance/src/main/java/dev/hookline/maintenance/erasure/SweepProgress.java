@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Remembers how far each partition has been swept for erased strings, so that the next sweep can
@@ -33,6 +34,7 @@ final class SweepProgress {
   private final String erasuresHash;
   private final Map<String, Long> lastBlocks = new HashMap<>();
   private final List<ObjectNode> unsavedRows = new ArrayList<>();
+  private Optional<FeedPosition> limit = Optional.empty();
 
   /**
    * Creates an instance in which nothing counts as swept until {@link #load} is called.
@@ -42,6 +44,11 @@ final class SweepProgress {
   SweepProgress(ClickHouseClient writer, String erasuresHash) {
     this.writer = writer;
     this.erasuresHash = erasuresHash;
+  }
+
+  /** Keeps all marks at or before a position. */
+  void limitTo(FeedPosition position) {
+    limit = Optional.of(position);
   }
 
   /** Reads the progress of earlier sweeps. */
@@ -75,7 +82,8 @@ final class SweepProgress {
 
   /** Marks a partition as swept up to a position, in memory. {@link #save} stores the mark. */
   void markSwept(SweptRows rows, FeedPosition position) {
-    Long last = position.table(rows.table().name()).lastBlocks().get(rows.partition());
+    Long last =
+        limit.orElse(position).table(rows.table().name()).lastBlocks().get(rows.partition());
     if (last != null) {
       unsavedRows.add(
           JsonNodeFactory.instance

@@ -6,6 +6,7 @@ import dev.hookline.tables.ErasureScope;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /**
  * Implements {@link ErasureScope} for one partition of a user's table, so that the code that
@@ -35,6 +36,14 @@ final class UserTableScope implements ErasureScope {
   @Override
   public List<Sql> pages() {
     return new PartitionSweep(writer, scrubber, rows, /* bySpelling= */ true).pageConditions();
+  }
+
+  @Override
+  public <T> void search(Sql query, List<String> texts, Class<T> type, Consumer<T> reader) {
+    CandidateFilter candidates = scrubber.candidates();
+    candidates
+        .reader(writer)
+        .forEach(query.with("may_match", candidates.condition(texts)), type, reader);
   }
 
   @Override

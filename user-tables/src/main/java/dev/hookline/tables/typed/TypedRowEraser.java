@@ -81,7 +81,7 @@ public final class TypedRowEraser {
             .flatMap(name -> columnStoredAs(table, name).stream())
             .filter(column -> ERASABLE_TYPE.matcher(column.type()).lookingAt())
             .toList();
-    this.search = new TypedRowSearch(writer, table, columns);
+    this.search = new TypedRowSearch(table, columns);
   }
 
   /** Returns the column of a stored name, also for a text that the definition does not have. */

@@ -1,13 +1,11 @@
 package dev.hookline.tables.typed;
 
-import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.tables.ErasureScope;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
-import java.util.stream.Collectors;
 
 /** Finds the rows of a typed table that have an erased value, also among those that FINAL hides. */
 final class TypedRowSearch {
@@ -16,7 +14,7 @@ final class TypedRowSearch {
       """
       SELECT hex(sipHash128(${row_key})) AS hash, toString(version) AS row_version,
           toString(${source}) AS row_source, [${values}] AS row_values
-      FROM ${table} WHERE ${page} SETTINGS max_block_size = 1024, max_threads = 2""";
+      FROM ${table} PREWHERE ${page} WHERE ${may_match} SETTINGS max_block_size = 1024, max_threads = 2""";
 
   private record Row(
       String hash, String rowVersion, String rowSource, List<List<String>> rowValues) {}
@@ -35,12 +33,10 @@ final class TypedRowSearch {
     }
   }
 
-  private final ClickHouseClient writer;
   private final TypedTable table;
   private final List<TypedColumn> columns;
 
-  TypedRowSearch(ClickHouseClient writer, TypedTable table, List<TypedColumn> columns) {
-    this.writer = writer;
+  TypedRowSearch(TypedTable table, List<TypedColumn> columns) {
     this.table = table;
     this.columns = columns;
   }
@@ -52,18 +48,20 @@ final class TypedRowSearch {
    */
   List<Match> find(ErasureScope scope, Sql page, BiConsumer<String, String> remainders) {
     List<Match> matches = new ArrayList<>();
-    String values =
+    List<String> values =
         columns.stream()
             .map(column -> "arrayMap(x -> ifNull(toString(x), ''), %s)".formatted(asArray(column)))
-            .collect(Collectors.joining(", "));
+            .toList();
     Sql rows =
         Sql.of(ROWS)
             .with("row_key", table.rowKey())
             .with("source", table.rowSource())
-            .with("values", values)
+            .with("values", String.join(", ", values))
             .with("table", table.storedName())
             .with("page", page);
-    writer.forEach(rows, Row.class, row -> match(scope, row, remainders).ifPresent(matches::add));
+    List<String> texts = values.stream().map("arrayStringConcat(%s, ' ')"::formatted).toList();
+    scope.search(
+        rows, texts, Row.class, row -> match(scope, row, remainders).ifPresent(matches::add));
     return matches;
   }
 
