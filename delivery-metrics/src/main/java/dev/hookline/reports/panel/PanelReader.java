@@ -157,7 +157,8 @@ public record PanelReader(ClickHouseClient clickhouse, PeopleVisibility people) 
   public ResultTable events(PanelFilter filter, String entity) {
     Sql query = Sql.of(EVENTS).bind("org", filter.org()).bind("entity", entity);
     ResultTable table =
-        ResultTable.of(clickhouse.query(query.bind("limit", MAX_EVENTS + 1)), filter.range(), people);
+        ResultTable.of(
+            clickhouse.query(query.bind("limit", MAX_EVENTS + 1)), filter.range(), people);
     return table.rows().size() <= MAX_EVENTS
         ? table
         : new ResultTable(
