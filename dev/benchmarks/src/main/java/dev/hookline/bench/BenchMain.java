@@ -14,6 +14,7 @@ import picocli.CommandLine.Command;
     mixinStandardHelpOptions = true,
     synopsisSubcommandLabel = "COMMAND",
     subcommands = {
+      CommandsBench.class,
       EndToEndBench.class,
       LargeStateBench.class,
       QueriesBench.class,

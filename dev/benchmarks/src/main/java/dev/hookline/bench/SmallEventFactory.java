@@ -37,9 +37,12 @@ public final class SmallEventFactory {
             + "\",\"type\":\"paid\",\"time\":\""
             + Instant.now().truncatedTo(ChronoUnit.SECONDS)
             + "\",\"note\":\"";
-    int start = ThreadLocalRandom.current().nextInt(TEXT.length() - bytes);
-    return (head + TEXT.substring(start, start + bytes - head.length() - 2) + "\"}")
-        .getBytes(US_ASCII);
+    return (head + text(bytes - head.length() - 2) + "\"}").getBytes(US_ASCII);
+  }
+
+  static String text(int length) {
+    int start = ThreadLocalRandom.current().nextInt(TEXT.length() - length);
+    return TEXT.substring(start, start + length);
   }
 
   /** Generates the padding text from random words whose frequencies follow Zipf's law. */
