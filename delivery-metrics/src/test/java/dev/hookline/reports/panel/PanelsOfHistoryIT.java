@@ -201,14 +201,14 @@ class PanelsOfHistoryIT {
     }
     for (Explanation explanation : Panels.explanations().values()) {
       assertThat(read(explanation.totalSql(), nobody))
-          .containsExactly(List.of("-", "-", "-", "0", "{}", "-"));
+          .containsExactly(List.of("-", "-", "-", "0", "0", "{}", "-"));
     }
   }
 
   @Test
   void theDoraMetricsAreTheTotalsOfTheirExplanations() {
     for (Map<String, String> filter : List.of(ALL, filtered(), with(ALL, "service", service()))) {
-      List<String> values = read(Panels.all().get("dora").sql(), filter).get(0).subList(1, 6);
+      List<String> values = read(Panels.all().get("dora").sql(), filter).get(0).subList(2, 7);
       List<String> metrics =
           List.of(
               "deployment-frequency",
@@ -267,9 +267,9 @@ class PanelsOfHistoryIT {
     // The last column is the day of the last deployment, which is the same in every row.
     assertThat(late.get(late.size() - 1))
         .startsWith("before")
-        .containsSequence(early.subList(1, early.size() - 1));
+        .containsSequence(early.subList(2, early.size() - 1));
     assertThat(run("SELECT toUnixTimestamp(toStartOfHour(min(event_time))) FROM v_events"))
-        .containsExactly(early.get(10));
+        .containsExactly(early.get(11));
   }
 
   /** All events lie within one year, so each chart by year has a single row. */

@@ -373,7 +373,7 @@ class TypedTablesIT {
             "j.yaml: columns.cents.path",
             "k.yaml: columns.cents.path",
             "l.yaml: columns.cents.timeZone",
-            "changed migrated_own.orders")
-        .doesNotContain("empty.yaml");
+            "empty.yaml is empty",
+            "changed migrated_own.orders");
   }
 }

@@ -108,7 +108,9 @@ class RuleRunnerIT extends RuleFixture {
   })
   void aTemplateEscapesEveryValue(String template, String pointer, String expected)
       throws Exception {
-    Files.writeString(directory.resolve("own.json"), "{\"a\": [\"{cause} of {rule}\"]}");
+    if (template.endsWith(".json")) {
+      Files.writeString(directory.resolve("own.json"), "{\"a\": [\"{cause} of {rule}\"]}");
+    }
     rule("mine", VALID + ", true AS resolves");
     assertThat(run(template)).isEmpty();
     assertThat(

@@ -260,15 +260,16 @@ class LocalStackIT {
                 assertThat(stack.run("status").out())
                     .contains("behind by 0 records")
                     .containsPattern("\nacme +20"));
-    rebuildRestoresAnEmptiedTable(rows);
+    rebuildRestoresAnEmptiedTable();
   }
 
-  private static void rebuildRestoresAnEmptiedTable(long events) throws IOException {
+  private static void rebuildRestoresAnEmptiedTable() throws IOException {
     String content = "SELECT sum(sipHash64(number, event_id, version)) FROM pull_requests FINAL";
     List<String> writtenByJob = stack.rows(content);
     stack.installation.requireWriter().text("TRUNCATE TABLE pull_requests", "TSV");
     JsonNode rebuild = stack.succeed("rebuild", "--wait=" + TIMEOUT.toSeconds(), "--json").json();
-    assertThat(rebuild.path("events").asLong()).isEqualTo(events);
+    assertThat(stack.rows("SELECT event_id FROM v_events WHERE source NOT LIKE 'custom-%'"))
+        .hasSize(rebuild.path("events").asInt());
     assertThat(stack.rows(content)).isEqualTo(writtenByJob);
   }
 
