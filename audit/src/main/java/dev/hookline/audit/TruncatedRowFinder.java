@@ -7,12 +7,13 @@ import dev.hookline.clients.kafka.OffsetRanges.Range;
 import dev.hookline.clients.kafka.WebhookLog;
 import dev.hookline.contract.Headers;
 import dev.hookline.provider.json.Text;
+import dev.hookline.schema.objects.RowBinary;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.header.Header;
 
@@ -31,7 +32,7 @@ public final class TruncatedRowFinder {
   private static final String ROWS =
       """
       SELECT ${hash} AS hash, kafka_offset AS offset, false AS is_reject,
-          concat(org, ':', source, ':', event_id) AS key, received_at, 0 AS size
+          concat(org, ':', source, ':', event_id) AS key, received_at, toUInt64(0) AS size
       FROM normalized_events WHERE ${in_range}
       UNION ALL
       SELECT ${hash}, kafka_offset, true, event_id, received_at, payload_size
@@ -78,9 +79,13 @@ public final class TruncatedRowFinder {
       ClickHouseClient clickHouse, WebhookLog log, OffsetRanges topic, int partition, Range range) {
     OffsetRanges offsets = new OffsetRanges(topic.topicId(), Map.of(partition, range));
     Sql sql = Sql.of(ROWS).with("hash", HASH_SQL).with("in_range", offsets.containsSql());
-    Map<Long, List<Row>> byOffset =
-        clickHouse.list(sql.bindAll(offsets.parameters()), Row.class).stream()
-            .collect(Collectors.groupingBy(Row::offset));
+    Map<Long, List<Row>> byOffset = new HashMap<>();
+    clickHouse.binaryRows(
+        sql.bindAll(offsets.parameters()),
+        in -> {
+          Row row = RowBinary.read(Row.class, in);
+          byOffset.computeIfAbsent(row.offset(), at -> new ArrayList<>(1)).add(row);
+        });
     long end = Math.min(range.to(), topic.ranges().get(partition).to());
     if (range.from() < end) {
       log.read(
