@@ -151,7 +151,7 @@ public final class Audit {
           new AuditScope(offsets, since.isPresent() ? AuditScope.Kind.SINCE : AuditScope.Kind.FULL);
       JobProgress job = JobProgress.of(log, connections.flink());
       List<String> timeouts = new ArrayList<>();
-      await(CatchUp.withWindows(job, offsets, sleeper), waits).ifPresent(timeouts::add);
+      awaitJob(job, scope, waits).ifPresent(timeouts::add);
       Instant settledAt = now(clickHouse);
       // The newest objects may come from events that are not stored yet.
       Runnable awaitEvents =
@@ -171,6 +171,17 @@ public final class Audit {
       }
       return new EventsResult(report.withRemarks(remarks, timeouts.isEmpty()), settledAt);
     }
+  }
+
+  /** Waits for the hourly windows only if an audited event has changed one. */
+  private Optional<String> awaitJob(JobProgress job, AuditScope scope, WaitBudget waits) {
+    if (!HourComparison.hasPersons(clickHouse, scope)) {
+      Optional<String> pending = await(new CatchUp(job, scope.offsets(), sleeper), waits);
+      if (pending.isPresent() || !HourComparison.hasPersons(clickHouse, scope)) {
+        return pending;
+      }
+    }
+    return await(CatchUp.withWindows(job, scope.offsets(), sleeper), waits);
   }
 
   /** Returns what it was still waiting for, if it timed out. */

@@ -103,6 +103,13 @@ public final class HourComparison {
     return new HourComparison(clickHouse, all, () -> false).comparePersons();
   }
 
+  /** Returns whether a row at the audited offsets is credited to a person. */
+  static boolean hasPersons(ClickHouseClient clickHouse, AuditScope scope) {
+    String first =
+        "SELECT org FROM normalized_events WHERE ${in_range} AND person_id <> '' LIMIT 1";
+    return !clickHouse.strings(scope.query(first)).isEmpty();
+  }
+
   /** Compares the hourly activity per person. */
   Summary comparePersons() {
     boolean isNew = scope.kind() == AuditScope.Kind.NEW;

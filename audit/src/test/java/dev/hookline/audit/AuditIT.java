@@ -216,6 +216,17 @@ class AuditIT extends AuditedLog {
   }
 
   @Test
+  void theHourlyWindowsAreAwaitedOnlyForEventsOfPersons() throws Exception {
+    Duration tooShortForWindows = Duration.ofSeconds(4);
+    assertThat(audit(tooShortForWindows).examples().get(0).detail())
+        .contains("waiting for the hourly windows");
+
+    run(
+        "ALTER TABLE normalized_events UPDATE person_id = '' WHERE true SETTINGS mutations_sync = 2");
+    assertThat(audit(tooShortForWindows).settled()).isTrue();
+  }
+
+  @Test
   void aJobThatIsBehindIsNotSettledAndSaysHowFarItIs() throws Exception {
     commit(4, 2);
     AuditReport report = audit(Duration.ofSeconds(2));
