@@ -39,7 +39,7 @@ import picocli.CommandLine.Option;
 /** {@code hookline send}: sends signed test webhooks to the gateway. */
 @Command(
     name = "send",
-    description = "Send signed webhooks to the gateway, as a provider would, or load an export.",
+    description = "Send signed webhooks to the gateway, or load an export.",
     footer = {
       "",
       "The timestamps in a body are shifted so that its event happened a minute ago, unless you pass"
