@@ -7,7 +7,7 @@
   <version>1.0</version>
 
   <properties>
-    <sink.version>0.7.0</sink.version>
+    <sink.version>0.8.0</sink.version>
     <flink.version>2.2.1</flink.version>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
