@@ -2,6 +2,7 @@ package dev.hookline.standalone.servers.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.hookline.standalone.servers.CacheDirectory;
 import dev.hookline.standalone.servers.DataDirectory;
@@ -94,6 +95,7 @@ class RedisServerIT {
 
   @Test
   void aFetchedProgramIsKeptAndNotFetchedAgain() {
+    assumeTrue(Executables.find("redis-server").isEmpty(), "apt does not fetch an installed Redis");
     List<String> lines = new ArrayList<>();
     RedisProgram first =
         RedisProgram.find(CacheDirectory.path(), lines::add, RedisServerIT::withoutRedis);
