@@ -48,7 +48,9 @@
   <properties>
     <!-- Hookline's version. It is written nowhere else. -->
     <revision>0.8.0</revision>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
+    <!-- The release of the modules that run inside Flink. Flink has no image with Java 25, and its default is 17. -->
+    <flink.java.release>17</flink.java.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <hookline.dist>${maven.multiModuleProjectDirectory}/target/dist</hookline.dist>
@@ -61,10 +63,10 @@
          Huge pages save about 4 % of CPU; a system without them ignores the option silently. -->
     <test.every.jvm>-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off</test.every.jvm>
 
-    <!-- One version that Flink 2.2.1, connector-kafka 5.0.0-2.2 and a 4.4.0 broker were run with together. -->
+    <!-- The newest Flink that has a Kafka connector. -->
     <flink.version>2.2.1</flink.version>
     <flink.connector.kafka.version>5.0.0-2.2</flink.connector.kafka.version>
-    <kafka.clients.version>4.2.2</kafka.clients.version>
+    <kafka.clients.version>4.4.0</kafka.clients.version>
     <kafka.broker.version>4.4.0</kafka.broker.version>
     <javalin.version>7.3.0</javalin.version>
     <!-- At least the Jetty that Javalin names; newer for security fixes. -->
@@ -74,17 +76,17 @@
     <httpclient.version>5.7</httpclient.version>
     <httpcore.version>5.5.1</httpcore.version>
     <jedis.version>8.0.2</jedis.version>
-    <clickhouse.client.version>0.11.2</clickhouse.client.version>
+    <clickhouse.client.version>0.11.3</clickhouse.client.version>
     <!-- 2.23 refuses overlong UTF-8, so the job would reject events that an earlier gateway has accepted. -->
     <jackson.version>2.22.4</jackson.version>
     <micrometer.version>1.18.1</micrometer.version>
     <picocli.version>4.7.7</picocli.version>
     <commons.csv.version>1.14.1</commons.csv.version>
-    <mcp.version>1.1.5</mcp.version>
+    <mcp.version>2.2.1</mcp.version>
     <jna.version>5.19.1</jna.version>
     <log4j.version>2.26.1</log4j.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <uuid.generator.version>5.2.1</uuid.generator.version>
+    <uuid.generator.version>5.3.0</uuid.generator.version>
     <caffeine.version>3.3.1</caffeine.version>
     <!-- only for circuit breakers; it has no dependencies -->
     <failsafe.version>3.3.2</failsafe.version>
@@ -95,17 +97,18 @@
     <!-- Only the benchmarks use it. 4.1 brings in OpenLineage, whose Micrometer conflicts with ours. -->
     <flink.connector.jdbc.version>4.0.0-2.0</flink.connector.jdbc.version>
 
-    <junit.version>5.14.5</junit.version>
+    <junit.version>6.1.3</junit.version>
     <!-- 1.10 prints unrelated messages into the output of the tests. -->
     <jqwik.version>1.9.3</jqwik.version>
     <assertj.version>3.27.7</assertj.version>
-    <jgit.version>7.8.1.202611041320-r</jgit.version>
+    <jgit.version>8.0.0.202612020050-r</jgit.version>
     <awaitility.version>4.4.1</awaitility.version>
     <!-- drives Debian's chromium-driver in the tests of the web page -->
     <selenium.version>4.55.0</selenium.version>
     <testcontainers.version>2.0.5</testcontainers.version>
-    <errorprone.version>2.42.0</errorprone.version>
-    <google.java.format.version>1.28.0</google.java.format.version>
+    <errorprone.version>2.54.0</errorprone.version>
+    <!-- Spotless fails with 1.37, and 2.0 would reformat hundreds of files. -->
+    <google.java.format.version>1.36.1</google.java.format.version>
   </properties>
 
   <dependencyManagement>
@@ -248,7 +251,7 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>flatten-maven-plugin</artifactId>
-        <version>1.8.0</version>
+        <version>1.10.2</version>
         <configuration>
           <flattenMode>resolveCiFriendliesOnly</flattenMode>
           <updatePomFile>true</updatePomFile>
@@ -276,7 +279,6 @@
           <version>3.11.0</version>
           <configuration>
             <outputDirectory>${hookline.dist}/lib/${hookline.lib}</outputDirectory>
-            <silent>true</silent>
           </configuration>
           <executions>
             <execution>
@@ -315,7 +317,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-compiler-plugin</artifactId>
-          <version>3.13.0</version>
+          <version>3.16.0</version>
           <configuration>
             <parameters>true</parameters>
             <showWarnings>true</showWarnings>
@@ -324,7 +326,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.7.0</version>
           <configuration>
             <groups>${test.unit.tags}</groups>
             <!-- tests start child JVMs on their own class path, so it must be whole in java.class.path -->
@@ -344,7 +346,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-failsafe-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.7.0</version>
           <configuration>
             <useManifestOnlyJar>false</useManifestOnlyJar>
             <trimStackTrace>false</trimStackTrace>
@@ -420,12 +422,19 @@
                 <arg>--should-stop=ifError=FLOW</arg>
                 <!-- ArrayRecordComponent: bodies are byte arrays, shared and not copied, and equals is written out -->
                 <arg>-Xep:ArrayRecordComponent:OFF</arg>
+                <!-- These are matters of style. -->
+                <arg>-Xep:BoxingComparator:OFF</arg>
+                <arg>-Xep:ExposedPrivateType:OFF</arg>
+                <arg>-Xep:InlineFormatString:OFF</arg>
+                <arg>-Xep:MixedMutabilityReturnType:OFF</arg>
+                <arg>-Xep:NotJavadoc:OFF</arg>
+                <arg>-Xep:UnnamedVariable:OFF</arg>
                 <arg>-XepExcludedPaths:.*/generated-sources/.*</arg>
               </compilerArgs>
             </configuration>
             <dependencies>
-              <!-- It must match the compiler plugin. Version 2.16.2, with version 3.16 of that plugin, does not load on Java 17. -->
-              <dependency><groupId>org.codehaus.plexus</groupId><artifactId>plexus-compiler-javac-errorprone</artifactId><version>2.15.0</version></dependency>
+              <!-- It must match the compiler plugin. -->
+              <dependency><groupId>org.codehaus.plexus</groupId><artifactId>plexus-compiler-javac-errorprone</artifactId><version>2.16.2</version></dependency>
               <dependency><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></dependency>
             </dependencies>
           </plugin>
@@ -450,16 +459,15 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-enforcer-plugin</artifactId>
-            <!-- 3.7 warns in every module that the rule for imports uses a deprecated API. -->
-            <version>3.5.0</version>
+            <version>3.8.0</version>
             <executions>
               <execution>
                 <id>enforce</id>
                 <goals><goal>enforce</goal></goals>
                 <configuration>
                   <rules>
-                    <requireJavaVersion><version>[17,)</version></requireJavaVersion>
-                    <requireMavenVersion><version>[3.8,)</version></requireMavenVersion>
+                    <requireJavaVersion><version>[25,)</version></requireJavaVersion>
+                    <requireMavenVersion><version>[3.10,)</version></requireMavenVersion>
                     <dependencyConvergence/>
                     <requireUpperBoundDeps/>
                     <bannedDependencies>
@@ -543,7 +551,7 @@
                       </bannedImports>
                     </RestrictImports>
                     <RestrictImports>
-                      <reason>JUnit 4 is on the class path only for Flink's harness; tests are JUnit 5.</reason>
+                      <reason>JUnit 4 is on the class path only for Flink's harness; tests use JUnit Jupiter.</reason>
                       <bannedImports>
                         <bannedImport>org.junit.Test</bannedImport>
                         <bannedImport>org.junit.Assert</bannedImport>
@@ -566,7 +574,7 @@
               <dependency>
                 <groupId>de.skuzzle.enforcer</groupId>
                 <artifactId>restrict-imports-enforcer-rule</artifactId>
-                <version>2.6.1</version>
+                <version>3.0.2</version>
               </dependency>
             </dependencies>
           </plugin>

@@ -10,6 +10,10 @@
   <artifactId>common</artifactId>
   <description>What nearly every module uses: settings, the record in Kafka, and HTTP.</description>
 
+  <properties>
+    <maven.compiler.release>${flink.java.release}</maven.compiler.release>
+  </properties>
+
   <dependencies>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.dataformat</groupId><artifactId>jackson-dataformat-yaml</artifactId></dependency>

@@ -10,6 +10,10 @@
   <artifactId>flink-jobs</artifactId>
   <description>The Flink job: decodes, normalizes, drops duplicates, counts.</description>
 
+  <properties>
+    <maven.compiler.release>${flink.java.release}</maven.compiler.release>
+  </properties>
+
   <dependencies>
     <dependency><groupId>dev.hookline</groupId><artifactId>providers</artifactId></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>sink-clickhouse</artifactId></dependency>

@@ -10,6 +10,10 @@
   <artifactId>providers</artifactId>
   <description>Each sender's signature, event id and payloads, and the objects that they describe.</description>
 
+  <properties>
+    <maven.compiler.release>${flink.java.release}</maven.compiler.release>
+  </properties>
+
   <dependencies>
     <dependency><groupId>dev.hookline</groupId><artifactId>common</artifactId></dependency>
 

@@ -12,6 +12,7 @@
   <description>The ClickHouse sink as a connector for Flink SQL.</description>
 
   <properties>
+    <maven.compiler.release>${flink.java.release}</maven.compiler.release>
     <shaded>dev.hookline.shaded</shaded>
   </properties>
 

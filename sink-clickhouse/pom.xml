@@ -22,6 +22,10 @@
     <tag>v${revision}</tag>
   </scm>
 
+  <properties>
+    <maven.compiler.release>${flink.java.release}</maven.compiler.release>
+  </properties>
+
   <dependencies>
     <dependency><groupId>org.apache.flink</groupId><artifactId>flink-streaming-java</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.apache.flink</groupId><artifactId>flink-clients</artifactId><scope>provided</scope></dependency>
@@ -86,13 +90,13 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-source-plugin</artifactId>
-            <version>3.3.1</version>
+            <version>3.5.0</version>
             <executions><execution><goals><goal>jar-no-fork</goal></goals></execution></executions>
           </plugin>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-javadoc-plugin</artifactId>
-            <version>3.11.2</version>
+            <version>3.12.0</version>
             <configuration>
               <sourceFileExcludes><exclude>**/internal/**</exclude></sourceFileExcludes>
               <doclint>all,-missing</doclint>

@@ -33,10 +33,10 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
       - uses: actions/setup-node@v6
         with:
-          node-version: 22
+          node-version: 26
       - name: Build the archive
         run: ./hookline dist
       - name: Build the sink as a library, and the example against it
@@ -52,10 +52,10 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
       - uses: actions/setup-node@v6
         with:
-          node-version: 22
+          node-version: 26
       - name: Build a copy without the application, and run its demo
         run: dev/pipeline-demo
 
@@ -73,14 +73,14 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
       - uses: actions/setup-node@v6
         with:
-          node-version: 22
+          node-version: 26
       - name: Run the tests with Maven alone
         run: ./mvnw -B verify ${{ matrix.options }}
 
-  jdk-25:
+  without-root:
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     steps:
@@ -93,7 +93,7 @@ jobs:
           java-version: 25
       - uses: actions/setup-node@v6
         with:
-          node-version: 22
+          node-version: 26
       - name: Run the static checks of the Java code
         run: ./mvnw -B -DskipTests package
       - name: Run the first tier without root
@@ -125,10 +125,12 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
       - uses: actions/setup-node@v6
         with:
-          node-version: 22
+          node-version: 26
+      - name: Use the Maven of the wrapper
+        run: ./mvnw --version | sed -n 's|^Maven home: \(.*\)|\1/bin|p' >>"$GITHUB_PATH"
       - name: Run the first tier
         run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" CI=true ./hookline test
       # As root, because ComposeIT kills the processes of containers.

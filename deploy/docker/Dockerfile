@@ -2,11 +2,11 @@
 # the sources, as `./hookline build` leaves it.
 
 # GitHub's example bodies, which `send --examples` and `demo` send.
-FROM node:22.12.0-bookworm-slim AS examples
+FROM node:26-bookworm-slim AS examples
 WORKDIR /examples
 RUN npm pack --silent @octokit/webhooks-examples@7.6.1 && tar -xzf *.tgz --strip-components=1 && rm *.tgz
 
-FROM maven:3.9.11-eclipse-temurin-17 AS dist
+FROM maven:3.10-eclipse-temurin-25 AS dist
 # Node and npm: the build downloads the web page's chart library
 COPY --from=examples /usr/local /usr/local
 WORKDIR /hookline
@@ -18,30 +18,33 @@ RUN module=delivery-metrics && { [ -d "$module" ] || module=standalone/superviso
 RUN mkdir /rules && { [ ! -d delivery-metrics/conf ] || cp delivery-metrics/conf/rules/* /rules; } \
   && cp -R conf/rules/. /rules
 
-FROM eclipse-temurin:17.0.21.1_2-jre-jammy AS gateway
+FROM eclipse-temurin:25.0.5.1_2-jre-jammy AS gateway
 COPY --from=dist /hookline/target/dist/lib/gateway /opt/hookline/lib
 USER 10001:10001
 WORKDIR /tmp
 # From a small heap, garbage collection takes a third of the CPU under load. Unlike -Xms, a share never exceeds -Xmx.
 ENTRYPOINT ["java", "-Xmx512m", "-XX:InitialRAMPercentage=50", "-XX:+UseSerialGC", "-XX:+ExitOnOutOfMemoryError", \
-  "-cp", "/opt/hookline/lib/*", "dev.hookline.gateway.GatewayMain", "--config", "/etc/hookline/gateway.yaml"]
+  "--enable-native-access=ALL-UNNAMED", "-cp", "/opt/hookline/lib/*", \
+  "dev.hookline.gateway.GatewayMain", "--config", "/etc/hookline/gateway.yaml"]
 
-FROM eclipse-temurin:17.0.21.1_2-jre-jammy AS worker
+FROM eclipse-temurin:25.0.5.1_2-jre-jammy AS worker
 COPY --from=dist /hookline/target/dist/lib/worker /hookline/target/dist/lib/application /opt/hookline/lib/
 COPY --from=dist /rules /opt/hookline/rules
 USER 10001:10001
 WORKDIR /tmp
 ENTRYPOINT ["java", "-Xmx1g", "-XX:+UseSerialGC", "-XX:+ExitOnOutOfMemoryError", \
-  "-cp", "/opt/hookline/lib/*", "dev.hookline.worker.WorkerMain", "--config", "/etc/hookline/worker.yaml"]
+  "--enable-native-access=ALL-UNNAMED", "-cp", "/opt/hookline/lib/*", \
+  "dev.hookline.worker.WorkerMain", "--config", "/etc/hookline/worker.yaml"]
 
-FROM eclipse-temurin:17.0.21.1_2-jre-jammy AS console
+FROM eclipse-temurin:25.0.5.1_2-jre-jammy AS console
 COPY --from=dist /hookline/target/dist/lib/console /hookline/target/dist/lib/application /opt/hookline/lib/
 USER 10001:10001
 WORKDIR /tmp
 ENTRYPOINT ["java", "-Xmx256m", "-XX:+UseSerialGC", "-XX:+ExitOnOutOfMemoryError", \
-  "-cp", "/opt/hookline/lib/*", "dev.hookline.console.ConsoleMain", "--config", "/etc/hookline/console.yaml"]
+  "--enable-native-access=ALL-UNNAMED", "-cp", "/opt/hookline/lib/*", \
+  "dev.hookline.console.ConsoleMain", "--config", "/etc/hookline/console.yaml"]
 
-FROM eclipse-temurin:17.0.21.1_2-jre-jammy AS cli
+FROM eclipse-temurin:25.0.5.1_2-jre-jammy AS cli
 COPY --from=dist /hookline/target/dist/lib/cli /hookline/target/dist/lib/application /opt/hookline/lib/
 # `migrate --settings` loads each process's file with that process's own classes.
 COPY --from=dist /hookline/target/dist/lib/gateway /hookline/target/dist/lib/worker /hookline/target/dist/lib/console \
@@ -63,11 +66,12 @@ COPY --from=examples /examples /opt/hookline/cache/npm/octokit-webhooks-examples
 ENV HOOKLINE_CACHE=/opt/hookline/cache
 
 # Only for Docker Compose. It runs as root, because it changes the owner of volumes.
-FROM eclipse-temurin:17.0.21.1_2-jre-jammy AS setup
+FROM eclipse-temurin:25.0.5.1_2-jre-jammy AS setup
 COPY --from=dist /hookline/target/dist/lib/standalone /opt/hookline/lib
 COPY deploy/docker/setup /usr/local/bin/
 ENTRYPOINT ["setup", "/var/lib/hookline", "/opt/hookline/lib/*"]
 
+# Flink has no image with Java 25, so the job is compiled for Java 17.
 FROM flink:2.2.1-java17 AS job
 COPY --from=dist /hookline/target/dist/job/flink-jobs.jar /opt/flink/usrlib/
 COPY deploy/docker/flink deploy/docker/start-flink deploy/docker/log4j2.properties /opt/hookline/flink/

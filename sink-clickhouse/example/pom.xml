@@ -25,7 +25,7 @@
   <build>
     <finalName>clicks</finalName>
     <plugins>
-      <plugin><artifactId>maven-compiler-plugin</artifactId><version>3.13.0</version></plugin>
+      <plugin><artifactId>maven-compiler-plugin</artifactId><version>3.16.0</version></plugin>
       <!-- target/clicks.jar, for `flink run` -->
       <plugin>
         <artifactId>maven-shade-plugin</artifactId>
@@ -49,7 +49,7 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
-        <version>3.5.1</version>
+        <version>3.8.1</version>
         <configuration>
           <executable>java</executable>
           <classpathScope>compile</classpathScope>

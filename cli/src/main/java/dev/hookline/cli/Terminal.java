@@ -109,10 +109,9 @@ public final class Terminal {
   }
 
   /** Asks a question on the console, and returns the given answer if there is no console. */
-  @SuppressWarnings("SystemConsoleNull") // Java 17 has no Console.isTerminal()
   public boolean confirm(String question, boolean withoutConsole) {
     Console console = System.console();
-    return console == null
+    return console == null || !console.isTerminal()
         ? withoutConsole
         : "y".equalsIgnoreCase(console.readLine("%s [y/N] ", question));
   }

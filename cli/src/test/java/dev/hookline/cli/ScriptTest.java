@@ -64,7 +64,7 @@ class ScriptTest {
         "java",
         """
         if [ "$1" = -XshowSettings:properties ]; then
-          echo "    java.specification.version = ${FAKE_JAVA:-17}" >&2
+          echo "    java.specification.version = ${FAKE_JAVA:-25}" >&2
           echo "    sun.jnu.encoding = ${FAKE_ENCODING:-UTF-8}" >&2
         else
           echo "java locale=$LC_ALL home=$HOOKLINE_HOME servers=$HOOKLINE_JVM_OPTIONS $*" >>CALLS
@@ -74,7 +74,7 @@ class ScriptTest {
     program("readlink", "[[ $1 != -* ]] && exec /usr/bin/readlink \"$1\"\n");
     program("javac", "");
     program("../checkout/dev/lint/run", "exit ${FAKE_LINT:-0}\n");
-    program("node", "");
+    program("node", "echo v${FAKE_NODE:-26.0.0}\n");
     program("npm", "");
     program(
         "mvn",
@@ -177,6 +177,10 @@ class ScriptTest {
 
   @Test
   void twoFirstUsesAtOnceBuildOnce() throws Exception {
+    assertTwoFirstUsesBuildOnce();
+  }
+
+  private void assertTwoFirstUsesBuildOnce() throws Exception {
     ProcessBuilder firstScript = script("status");
     ProcessBuilder two = script("status");
     Process first = firstScript.start();
@@ -211,7 +215,7 @@ class ScriptTest {
     dead.waitFor();
     Path lock = Files.createDirectories(root.resolve("target")).resolve(".build.pid");
     Files.createSymbolicLink(lock, Path.of(Long.toString(dead.pid())));
-    twoFirstUsesAtOnceBuildOnce();
+    assertTwoFirstUsesBuildOnce();
     assertThat(Files.isSymbolicLink(lock)).isFalse();
   }
 
@@ -331,8 +335,15 @@ class ScriptTest {
   }
 
   @Test
+  void anOldNodeVersionIsReported() throws Exception {
+    ProcessBuilder builder = script("demo");
+    builder.environment().put("FAKE_NODE", "18.20.4");
+    assertMissing(run(builder), bin.resolve("node") + " is version 18.20.4");
+  }
+
+  @Test
   void anOldJavaVersionIsReported() throws Exception {
-    for (String version : List.of("1.8", "11", "16")) {
+    for (String version : List.of("1.8", "9", "17", "21", "24")) {
       ProcessBuilder builder = script("status");
       builder.environment().put("FAKE_JAVA", version);
       assertMissing(run(builder), bin.resolve("java") + " is version " + version);

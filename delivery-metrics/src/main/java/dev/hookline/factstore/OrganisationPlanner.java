@@ -311,7 +311,6 @@ final class OrganisationPlanner {
     }
   }
 
-  /** Returns whether a repository's delivery scope may need the rows of a table. */
   /**
    * Returns whether new rows are issues that the delivery scope needs, because a commit may have
    * their number. A repository without commits needs none, unless its scope may be cached.
@@ -323,6 +322,7 @@ final class OrganisationPlanner {
         && (deliveryRows.containsKey(key) || isIncremental(deliveryScope(key)));
   }
 
+  /** Returns whether a repository's delivery scope may need the rows of a table. */
   private static boolean isOfDelivery(InputTable<?> table) {
     return table.group().equals(InputTable.RUNS) || InputTable.DELIVERY.contains(table);
   }

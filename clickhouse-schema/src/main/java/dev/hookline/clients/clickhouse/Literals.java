@@ -27,13 +27,12 @@ public final class Literals {
 
   /** Returns the SQL literal of a string, number, time, list or null. A long counts as unsigned. */
   public static String of(@Nullable Object value) {
-    if (value instanceof String text) {
-      return "'" + text.replace("\\", "\\\\").replace("'", "\\'") + "'";
-    } else if (value instanceof Instant time) {
-      return of(TIME.format(time));
-    } else if (value instanceof List<?> list) {
-      return list.stream().map(Literals::of).toList().toString();
-    }
-    return value instanceof Long number ? Long.toUnsignedString(number) : String.valueOf(value);
+    return switch (value) {
+      case String text -> "'" + text.replace("\\", "\\\\").replace("'", "\\'") + "'";
+      case Instant time -> of(TIME.format(time));
+      case List<?> list -> list.stream().map(Literals::of).toList().toString();
+      case Long number -> Long.toUnsignedString(number);
+      case null, default -> String.valueOf(value);
+    };
   }
 }

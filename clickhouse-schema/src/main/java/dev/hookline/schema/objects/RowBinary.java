@@ -42,22 +42,23 @@ public final class RowBinary {
 
   /** Writes a String, UInt64, Bool, DateTime64(3) or Array. */
   public static void write(Object value, ByteArrayOutputStream out) {
-    if (value instanceof String text) {
-      byte[] utf8 = text.getBytes(UTF_8);
-      writeLength(utf8.length, out);
-      out.writeBytes(utf8);
-    } else if (value instanceof Long number) {
+    switch (value) {
+      case String text -> {
+        byte[] utf8 = text.getBytes(UTF_8);
+        writeLength(utf8.length, out);
+        out.writeBytes(utf8);
+      }
       // One call, because each takes the stream's lock.
-      out.writeBytes(ByteBuffer.allocate(Long.BYTES).putLong(Long.reverseBytes(number)).array());
-    } else if (value instanceof Boolean flag) {
-      out.write(flag ? 1 : 0);
-    } else if (value instanceof Instant time) {
-      write(time.toEpochMilli(), out);
-    } else if (value instanceof List<?> list) {
-      writeLength(list.size(), out);
-      list.forEach(element -> write(element, out));
-    } else {
-      throw new IllegalArgumentException("no ClickHouse type for " + value.getClass());
+      case Long number ->
+          out.writeBytes(
+              ByteBuffer.allocate(Long.BYTES).putLong(Long.reverseBytes(number)).array());
+      case Boolean flag -> out.write(flag ? 1 : 0);
+      case Instant time -> write(time.toEpochMilli(), out);
+      case List<?> list -> {
+        writeLength(list.size(), out);
+        list.forEach(element -> write(element, out));
+      }
+      default -> throw new IllegalArgumentException("no ClickHouse type for " + value.getClass());
     }
   }
 

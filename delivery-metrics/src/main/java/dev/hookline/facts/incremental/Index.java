@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * depends only on the part that it consumes, so prefer streams for keys with many values, such as
  * the pushes to the default branch.
  */
+@SuppressWarnings("ReferenceEquality") // a value is found by its identity
 public final class Index<K, V> {
   private final Map<K, List<V>> byKey = new HashMap<>();
   private final Dataflow.Keys keys;

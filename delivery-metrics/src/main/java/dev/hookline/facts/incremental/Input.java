@@ -8,6 +8,7 @@ import java.util.stream.Stream;
  * A mutable collection that feeds a {@link Relation}. Its owner adds and removes items, and the
  * dataflow propagates these changes on its next refresh.
  */
+@SuppressWarnings("ReferenceEquality") // a value is found by its identity
 public final class Input<T> {
   private final Observers<T> observers = new Observers<>();
   private final Dataflow flow;

@@ -95,19 +95,15 @@ final class CorrectionScopes {
    * Returns an object's home scope, which is the scope that it belongs to if no correction applies.
    */
   static String homeOf(ModelObject object, ServiceDirectory directory) {
-    if (object instanceof Issue issue) {
-      return Suspects.ofIssue(issue, directory).scope();
-    } else if (object instanceof Incident incident) {
-      return Suspects.ofService(incident.service(), directory).scope();
-    } else if (object instanceof ServiceAlert alert) {
-      return Suspects.ofService(directory.catalog().incidents().serviceOf(alert), directory)
-          .scope();
-    } else if (object instanceof IncidentReport report) {
-      return Suspects.ofService(report.service(), directory).scope();
-    } else if (object instanceof DeploymentReport report) {
-      return directory.scopeOfService(directory.serviceOf(report));
-    }
-    return directory.scopeOf(RepositoryKey.of(object).text());
+    return switch (object) {
+      case Issue issue -> Suspects.ofIssue(issue, directory).scope();
+      case Incident incident -> Suspects.ofService(incident.service(), directory).scope();
+      case ServiceAlert alert ->
+          Suspects.ofService(directory.catalog().incidents().serviceOf(alert), directory).scope();
+      case IncidentReport report -> Suspects.ofService(report.service(), directory).scope();
+      case DeploymentReport report -> directory.scopeOfService(directory.serviceOf(report));
+      default -> directory.scopeOf(RepositoryKey.of(object).text());
+    };
   }
 
   /**
@@ -171,17 +167,19 @@ final class CorrectionScopes {
 
   private static Stream<String> incidentNames(ModelObject object, String keyPrefix) {
     String source = object.origin().source();
-    if (object instanceof Issue issue) {
-      String key = IssueFacts.keyOf(issue, keyPrefix);
-      return Correction.namesOfIncident(source, Long.toString(issue.id()), key).stream();
-    } else if (object instanceof Incident incident) {
-      return Correction.namesOfIncident(source, incident.id(), incident.key()).stream();
-    } else if (object instanceof ServiceAlert alert) {
-      return Correction.namesOfIncident(source, alert.id(), alert.key(keyPrefix)).stream();
-    } else if (object instanceof IncidentReport report && !report.isVoid()) {
-      return Correction.namesOfIncident(source, report.id(), report.id()).stream();
-    }
-    return Stream.empty();
+    return switch (object) {
+      case Issue issue -> {
+        String key = IssueFacts.keyOf(issue, keyPrefix);
+        yield Correction.namesOfIncident(source, Long.toString(issue.id()), key).stream();
+      }
+      case Incident incident ->
+          Correction.namesOfIncident(source, incident.id(), incident.key()).stream();
+      case ServiceAlert alert ->
+          Correction.namesOfIncident(source, alert.id(), alert.key(keyPrefix)).stream();
+      case IncidentReport report when !report.isVoid() ->
+          Correction.namesOfIncident(source, report.id(), report.id()).stream();
+      default -> Stream.empty();
+    };
   }
 
   private static Stream<String> deploymentNames(ModelObject object) {
@@ -194,20 +192,17 @@ final class CorrectionScopes {
    * deployment.
    */
   private static List<String> deploymentIds(ModelObject object) {
-    if (object instanceof DeploymentReport report && !report.status().equals("void")) {
-      return List.of(report.id());
-    } else if (object instanceof DeploymentStatus status) {
-      return List.of(status.deploymentId());
-    } else if (object instanceof WorkflowRun run) {
-      return List.of(Long.toString(run.runId()), run.runId() + "/" + run.attempt());
-    } else if (object instanceof Release release) {
-      return List.of(Long.toString(release.id()));
-    } else if (object instanceof Tag tag) {
-      return List.of(tag.name());
-    } else if (object instanceof PullRequest request && request.mergedAt() != null) {
-      return List.of(Long.toString(request.number()));
-    }
-    return List.of();
+    return switch (object) {
+      case DeploymentReport report when !report.status().equals("void") -> List.of(report.id());
+      case DeploymentStatus status -> List.of(status.deploymentId());
+      case WorkflowRun run ->
+          List.of(Long.toString(run.runId()), run.runId() + "/" + run.attempt());
+      case Release release -> List.of(Long.toString(release.id()));
+      case Tag tag -> List.of(tag.name());
+      case PullRequest request when request.mergedAt() != null ->
+          List.of(Long.toString(request.number()));
+      default -> List.of();
+    };
   }
 
   /**
@@ -215,16 +210,16 @@ final class CorrectionScopes {
    * {@link #deploymentIds deployment ids}.
    */
   private boolean isDeployment(ModelObject object) {
-    if (object instanceof DeploymentStatus) {
-      return hasRule(object, rule -> rule.by() == By.DEPLOYMENT_STATUS);
-    } else if (object instanceof WorkflowRun run) {
-      return hasRule(run, rule -> rule.by() == By.WORKFLOW && rule.name().equals(run.workflow()));
-    } else if (object instanceof Release release) {
-      return hasRule(release, rule -> rule.by() == By.RELEASE && includes(rule, release.tag()));
-    } else if (object instanceof Tag tag) {
-      return mayDeploy(tag);
-    }
-    return object instanceof DeploymentReport || hasRule(object, rule -> rule.by() == By.MERGE);
+    return switch (object) {
+      case DeploymentReport _ -> true;
+      case DeploymentStatus _ -> hasRule(object, rule -> rule.by() == By.DEPLOYMENT_STATUS);
+      case WorkflowRun run ->
+          hasRule(run, rule -> rule.by() == By.WORKFLOW && rule.name().equals(run.workflow()));
+      case Release release ->
+          hasRule(release, rule -> rule.by() == By.RELEASE && includes(rule, release.tag()));
+      case Tag tag -> mayDeploy(tag);
+      default -> hasRule(object, rule -> rule.by() == By.MERGE);
+    };
   }
 
   private boolean mayDeploy(Tag tag) {

@@ -180,18 +180,17 @@ final class RoutingTable {
 
   /** Returns the fields that decide an object's scope; null if no scope needs the object. */
   private @Nullable List<?> groupOf(ModelObject object) {
-    if (object instanceof DeploymentReport report && !report.status().equals("void")) {
-      return List.of(DeploymentReport.class, report.service(), report.repository());
-    } else if (object instanceof IncidentReport report && !report.isVoid()) {
-      return List.of(report.service());
-    } else if (object instanceof Incident incident) {
-      return List.of(incident.service());
-    } else if (object instanceof ServiceAlert alert && catalog.incidents().matches(alert)) {
-      return List.of(catalog.incidents().serviceOf(alert));
-    } else if (object instanceof Issue issue && IncidentCandidate.isIncident(issue, catalog)) {
-      return List.of(RepositoryKey.of(issue), issue.labels(), issue.components());
-    }
-    return null;
+    return switch (object) {
+      case DeploymentReport report when !report.status().equals("void") ->
+          List.of(DeploymentReport.class, report.service(), report.repository());
+      case IncidentReport report when !report.isVoid() -> List.of(report.service());
+      case Incident incident -> List.of(incident.service());
+      case ServiceAlert alert when catalog.incidents().matches(alert) ->
+          List.of(catalog.incidents().serviceOf(alert));
+      case Issue issue when IncidentCandidate.isIncident(issue, catalog) ->
+          List.of(RepositoryKey.of(issue), issue.labels(), issue.components());
+      default -> null;
+    };
   }
 
   /**

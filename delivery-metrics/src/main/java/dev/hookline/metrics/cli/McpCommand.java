@@ -73,10 +73,8 @@ public final class McpCommand extends InstallationCommand {
       }
     }
     Tool tool =
-        Tool.builder()
-            .name(operation.id())
+        Tool.builder(operation.id(), mapper, schema.toString())
             .description(operation.description())
-            .inputSchema(mapper, schema.toString())
             .annotations(
                 new ToolAnnotations(null, /* readOnlyHint= */ true, null, null, null, null))
             .build();

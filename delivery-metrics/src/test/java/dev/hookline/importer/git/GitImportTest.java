@@ -107,6 +107,7 @@ class GitImportTest {
             + """
             git tag -am One v1 HEAD~2; git branch topic HEAD~; git config uploadpack.allowFilter true
             cd ..; git clone -q --no-checkout %s "file://$PWD/shop" clone; cd clone; mkdir -p .git/info
+            git config gc.autoDetach false # or a refetch leaves git writing while the directory is deleted
             forget() { git checkout -q --detach; git remote set-head origin -d; git branch -qD trunk-2; git branch -qrd origin/trunk-2; }
             %s
             """

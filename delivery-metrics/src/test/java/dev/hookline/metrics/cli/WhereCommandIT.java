@@ -192,11 +192,15 @@ class WhereCommandIT {
       assertThat(client.listTools().tools())
           .extracting(Tool::name)
           .containsExactly("dora", "findings", "where", "services", "review-queue");
-      CallToolResult misspelt = client.callTool(new CallToolRequest("dora", Map.of("teem", "a")));
+      CallToolResult misspelt =
+          client.callTool(CallToolRequest.builder("dora").arguments(Map.of("teem", "a")).build());
       assertThat(misspelt.isError()).isTrue();
       assertThat(misspelt.content().toString()).contains("did you mean team?");
       CallToolResult live =
-          client.callTool(new CallToolRequest("where", Map.of("org", "umbrella", "q", "shop#1")));
+          client.callTool(
+              CallToolRequest.builder("where")
+                  .arguments(Map.of("org", "umbrella", "q", "shop#1"))
+                  .build());
       assertThat(live.content().toString()).contains("\"state\":\"live\"");
     }
   }

@@ -122,6 +122,7 @@ class CatalogDocumentTest {
   @ParameterizedTest
   @CsvSource(
       delimiter = '#',
+      commentCharacter = '\0',
       quoteCharacter = '`',
       textBlock =
           """

@@ -37,6 +37,7 @@ import java.util.stream.Stream;
  * A fake of GitHub's API for hooks, their deliveries and Apps. It has a clock of its own, which the
  * client's sleeps advance. {@link ApiDescriptions} checks its responses.
  */
+@SuppressWarnings("this-escape") // no route is called before the server starts
 public class FakeApiServer implements Sleeper, AutoCloseable {
   public static final String TOKEN = "a-token";
   public static final ObjectMapper JSON = new ObjectMapper();

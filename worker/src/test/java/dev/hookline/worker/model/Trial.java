@@ -88,40 +88,37 @@ final class Trial {
     }
     Step.Action action = step.action();
     int killAfter = step.killAfter();
-    if (action instanceof Step.Send send) {
-      send(send.orders());
-    } else if (action instanceof Step.Resend resend) {
-      send(List.of(resend.order()));
-    } else if (action instanceof Step.ChangeFile change) {
-      migrate(model.files().after(change.edit()), killAfter);
-    } else if (action instanceof Step.Erase erase) {
-      erase(erase, killAfter);
-    } else if (action instanceof Step.Delete delete) {
-      delete(delete, killAfter);
-    } else if (action instanceof Step.FinishDeletions) {
-      finishDeletions();
-    } else if (action instanceof Step.Sweep) {
-      model.sweep(asWriter(killAfter, writer -> erasures(writer).sweepNew(line -> {})));
-    } else if (action instanceof Step.Expire expire) {
-      int cutoff = day - expire.keptDays();
-      asWriter(
-          killAfter, writer -> RetentionRuns.expireBefore(start(cutoff), writer, erasures(writer)));
-      model.expireBefore(cutoff);
-    } else if (action instanceof Step.BackUp backUp) {
-      asWriter(killAfter, writer -> backups(writer).create(backUp.full()));
-      listBackups().forEach(backup -> snapshots.putIfAbsent(backup, model.backUp()));
-    } else if (action instanceof Step.Recover recover) {
-      recover(recover, killAfter);
-    } else if (action instanceof Step.Damage damage) {
-      damage(damage);
-    } else {
-      asWriter(
-          killAfter,
-          writer -> {
-            new TableUpdater(writer, Runnable::run, Runnable::run).poll();
-            new LossDetector(writer).checkAll();
-          });
-      worker.restart();
+    switch (action) {
+      case Step.Send send -> send(send.orders());
+      case Step.Resend resend -> send(List.of(resend.order()));
+      case Step.ChangeFile change -> migrate(model.files().after(change.edit()), killAfter);
+      case Step.Erase erase -> erase(erase, killAfter);
+      case Step.Delete delete -> delete(delete, killAfter);
+      case Step.FinishDeletions _ -> finishDeletions();
+      case Step.Sweep _ ->
+          model.sweep(asWriter(killAfter, writer -> erasures(writer).sweepNew(line -> {})));
+      case Step.Expire expire -> {
+        int cutoff = day - expire.keptDays();
+        asWriter(
+            killAfter,
+            writer -> RetentionRuns.expireBefore(start(cutoff), writer, erasures(writer)));
+        model.expireBefore(cutoff);
+      }
+      case Step.BackUp backUp -> {
+        asWriter(killAfter, writer -> backups(writer).create(backUp.full()));
+        listBackups().forEach(backup -> snapshots.putIfAbsent(backup, model.backUp()));
+      }
+      case Step.Recover recover -> recover(recover, killAfter);
+      case Step.Damage damage -> damage(damage);
+      case Step.RestartWorker _ -> {
+        asWriter(
+            killAfter,
+            writer -> {
+              new TableUpdater(writer, Runnable::run, Runnable::run).poll();
+              new LossDetector(writer).checkAll();
+            });
+        worker.restart();
+      }
     }
     worker.checkAfterStep(step.workerLags());
   }

@@ -140,7 +140,7 @@ public final class AlertsDemo implements AutoCloseable {
     String secret = installation.webhookSecret(Demo.ORG, GitHubProvider.NAME, System.getenv());
     WebhookClient gateway = new WebhookClient(installation.gateway());
     List<Webhook> webhooks = scenario.webhooks();
-    for (Webhook webhook : Stream.concat(webhooks.stream(), webhooks.stream()).toList()) {
+    for (Webhook webhook : Stream.of(1, 2).flatMap(_ -> webhooks.stream()).toList()) {
       OutgoingDelivery delivery = DemoWorkload.delivery(webhook);
       Polling.await("the gateway to accept " + delivery, TIMEOUT)
           .until(() -> gateway.send(delivery.request(secret)).join().isAcknowledged());

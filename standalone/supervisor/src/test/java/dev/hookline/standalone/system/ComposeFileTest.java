@@ -265,7 +265,8 @@ class ComposeFileTest {
   void theImagesHaveTheVersionsOfTheBuild() {
     String java = pinned("maven.compiler.release");
     assertThat(DOCKERFILE)
-        .contains("FROM flink:" + pinned("flink.version") + "-java" + java + " ")
+        .contains(
+            "FROM flink:" + pinned("flink.version") + "-java" + pinned("flink.java.release") + " ")
         .containsPattern("FROM eclipse-temurin:" + java + "\\.");
   }
 

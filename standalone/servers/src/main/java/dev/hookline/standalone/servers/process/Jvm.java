@@ -24,7 +24,7 @@ public final class Jvm {
    */
   public static final List<String> REQUIRED_OPTIONS =
       List.of(
-          "-XX:-UseBASE64Intrinsics", // CVE-2026-114938, before Java 17.0.21.1
+          "-XX:-UseBASE64Intrinsics", // CVE-2026-114938, before Java 25.0.5.1
           // Kafka does not start in a Turkish locale, where the lower case of I is not i.
           "-Duser.language=en",
           "-Duser.country=US",
@@ -42,7 +42,7 @@ public final class Jvm {
     return Files.isExecutable(JAVA)
         ? JAVA
         : Executables.require(
-            "java", JAVA + " is gone. Install Java 17 or newer, and restart the stack");
+            "java", JAVA + " is gone. Install Java 25 or newer, and restart the stack");
   }
 
   /**
