@@ -109,9 +109,10 @@ public final class Terminal {
   }
 
   /** Asks a question on the console, and returns the given answer if there is no console. */
+  @SuppressWarnings("SystemConsoleNull") // Java 25 returns null again without a terminal
   public boolean confirm(String question, boolean withoutConsole) {
     Console console = System.console();
-    return console == null || !console.isTerminal()
+    return console == null
         ? withoutConsole
         : "y".equalsIgnoreCase(console.readLine("%s [y/N] ", question));
   }

@@ -97,7 +97,7 @@ public final class KafkaAccess implements Serializable {
 
   @Override
   public int hashCode() {
-    return Objects.hash(properties);
+    return Objects.hashCode(properties);
   }
 
   /** Lists the property names and omits the values. */

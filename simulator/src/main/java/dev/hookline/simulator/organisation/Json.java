@@ -43,25 +43,26 @@ final class Json {
   }
 
   private void write(@Nullable Object value) {
-    if (value instanceof Json object) {
-      text.append(object.text).append('}');
-    } else if (value instanceof Collection<?> values) {
-      text.append('[');
-      String separator = "";
-      for (Object element : values) {
-        text.append(separator);
-        write(element);
-        separator = ",";
+    switch (value) {
+      case Json object -> text.append(object.text).append('}');
+      case Collection<?> values -> {
+        text.append('[');
+        String separator = "";
+        for (Object element : values) {
+          text.append(separator);
+          write(element);
+          separator = ",";
+        }
+        text.append(']');
       }
-      text.append(']');
-    } else if (value instanceof Instant time) {
-      text.append('"').append(time.truncatedTo(ChronoUnit.SECONDS)).append('"');
-    } else if (value instanceof String string) {
-      text.append('"');
-      ENCODER.quoteAsString(string, text);
-      text.append('"');
-    } else {
-      text.append(value);
+      case Instant time ->
+          text.append('"').append(time.truncatedTo(ChronoUnit.SECONDS)).append('"');
+      case String string -> {
+        text.append('"');
+        ENCODER.quoteAsString(string, text);
+        text.append('"');
+      }
+      case null, default -> text.append(value);
     }
   }
 }
