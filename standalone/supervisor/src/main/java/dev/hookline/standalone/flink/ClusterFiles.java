@@ -27,6 +27,7 @@ import java.util.function.Function;
  */
 final class ClusterFiles {
   private static final String START = "start-jobmanager";
+  private static final String AGENT = "conf/fatal-exit-agent.jar";
 
   private final Path lib;
   private final DataDirectory directory;
@@ -65,6 +66,7 @@ final class ClusterFiles {
         Template.render("flink/config.yaml", config) + tls.map(ClusterFiles::tlsConfig).orElse(""));
     Template.write("flink/" + START, Map.of(), home.resolve("conf").resolve(START));
     try {
+      FatalExitAgent.writeJar(home.resolve(AGENT));
       // Flink warns at every start if this directory is missing.
       Files.createDirectories(home.resolve("plugins"));
       FileTree.delete(home.resolve("usrlib"));
@@ -140,6 +142,8 @@ final class ClusterFiles {
     // By default, each of Flink's two Pekko actor systems wakes a thread every 10 ms, even when
     // idle.
     jvm.add("-Dpekko.scheduler.tick-duration=50ms");
+    // The path is relative, because Java would cut the data directory's at an equals sign.
+    jvm.add("-javaagent:../../" + AGENT);
     Template.read("flink/add-opens.txt").lines().forEach(jvm::add);
     return jvm;
   }

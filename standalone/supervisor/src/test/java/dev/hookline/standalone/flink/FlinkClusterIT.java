@@ -1,6 +1,7 @@
 package dev.hookline.standalone.flink;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hookline.clients.flink.FlinkResult;
 import dev.hookline.clients.flink.SavepointOutcome;
@@ -81,6 +82,17 @@ class FlinkClusterIT {
     }
     assertThat(directory.log("flink-jobmanager")).isNotEmptyFile();
     assertThat(directory.log("flink-tm-1")).isNotEmptyFile();
+  }
+
+  @Test
+  void aJobManagerExitsAfterAFatalError() {
+    job = job.withArgs("--invalid");
+
+    assertThatThrownBy(() -> start().close()).hasMessageContaining("flink-jobmanager");
+    assertThat(directory.log("flink-jobmanager"))
+        .content()
+        .contains("Fatal error occurred")
+        .doesNotContain("UnsupportedOperationException");
   }
 
   private FlinkCluster start() {

@@ -51,6 +51,7 @@ class StandbyJobManagerIT {
     Path job = JobJar.compile(jobs.resolve("CountingJob.java"), LIB, home.resolve("job"));
     Files.copy(job, usrlib.resolve("counting.jar"));
     Files.copy(DIST.resolve("job/flink-jobs.jar"), usrlib.resolve("flink-jobs.jar"));
+    FatalExitAgent.writeJar(home.resolve("agent.jar"));
     Files.copy(jobs.resolve("standby.yaml"), home.resolve("config.yaml"));
   }
 
@@ -137,6 +138,7 @@ class StandbyJobManagerIT {
   private List<String> jvmOptions() {
     return List.of(
         "@" + SCRIPTS.resolve("add-opens.txt"),
+        "-javaagent:agent.jar",
         "-Xmx256m",
         "-XX:+UseSerialGC",
         "-XX:TieredStopAtLevel=1",
