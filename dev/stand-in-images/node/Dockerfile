@@ -1,4 +1,4 @@
 ARG BASE
 FROM $BASE
-COPY octokit-* /opt/examples
+COPY octokit-*.tgz /opt/examples.tgz
 COPY npm /usr/local/bin/
