@@ -64,8 +64,8 @@ public final class RecoverCommand extends JsonCommand {
   @Option(
       names = "--accept-loss",
       description =
-          "Accept the loss of the stored rows that this recovery cannot bring back, so that the"
-              + " status passes and old backups are removed again.")
+          "Accept the loss of what this recovery cannot bring back, so that the status is green"
+              + " and old backups are removed again.")
   private boolean acceptsLoss;
 
   @Option(
@@ -203,7 +203,7 @@ public final class RecoverCommand extends JsonCommand {
 
   private static void report(Terminal terminal, Optional<Backup> backup, RecoveryResult result) {
     terminal.print(
-        "recomputed from %d events; removed %d duplicate rows"
+        "recomputed the objects of %d events; removed %d duplicate rows"
             .formatted(
                 result.rebuild().events()
                     + result.rebuild().withoutPayload()

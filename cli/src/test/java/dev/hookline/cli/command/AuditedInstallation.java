@@ -63,6 +63,11 @@ public abstract class AuditedInstallation extends AuditedLog {
   }
 
   RecoveryResult recover(Runnable restore, Consumer<String> output) throws InterruptedException {
+    return recover(restore, /* acceptsLoss= */ false, output);
+  }
+
+  RecoveryResult recover(Runnable restore, boolean acceptsLoss, Consumer<String> output)
+      throws InterruptedException {
     try (ErasureService erasures = installation.erasures()) {
       return new Recovery(
               installation.connections(),
@@ -72,7 +77,7 @@ public abstract class AuditedInstallation extends AuditedLog {
               TIMEOUT,
               new FakeSleeper(),
               output::accept)
-          .run(restore, /* acceptsLoss= */ false, output, events -> {});
+          .run(restore, acceptsLoss, output, events -> {});
     }
   }
 

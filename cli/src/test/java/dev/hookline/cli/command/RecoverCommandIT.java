@@ -25,6 +25,19 @@ class RecoverCommandIT extends AuditedInstallation {
   }
 
   @Test
+  void theStatusWarnsOfAMissingPeriodUntilItIsAccepted() throws Exception {
+    run(
+        "INSERT INTO normalized_events (event_id, topic_id, received_at) VALUES ('old', 'replaced', '2026-03-02 10:00:00')");
+
+    recover(() -> {}, step -> {});
+    assertThat(commands.run("status").out())
+        .contains("from 2026-03-02T09:59:00Z", "recover --accept-loss");
+
+    recover(() -> {}, /* acceptsLoss= */ true, step -> {});
+    assertThat(commands.run("status").out()).doesNotContain("may be missing");
+  }
+
+  @Test
   void aRecoveryIsIncompleteWhileATypedTableLacksRows() throws Exception {
     Files.writeString(
         Files.createDirectory(home.resolve("tables")).resolve("actions.yaml"),

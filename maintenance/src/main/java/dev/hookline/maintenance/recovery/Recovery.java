@@ -16,6 +16,7 @@ import dev.hookline.maintenance.erasure.ErasureService;
 import dev.hookline.maintenance.rebuild.Rebuild;
 import dev.hookline.maintenance.rebuild.RebuildResult;
 import dev.hookline.status.RebuildRequest;
+import dev.hookline.status.RecoveryGap;
 import dev.hookline.status.StoredLosses;
 import java.time.Duration;
 import java.time.Instant;
@@ -148,9 +149,21 @@ public final class Recovery {
             ? "The recovery could not bring everything back. The audit follows."
             : "The repair is done, and the worker updates the metrics. Only the proof remains: the audit.");
     AuditReport audit = audit(losses, beforeCheck);
+    recordGap(missing, acceptsLoss);
     database.finish();
     return new RecoveryResult(
         duplicates, truncations, missing, rebuild, unfilledTables, accepted, losses, audit);
+  }
+
+  /** Replaces what earlier recoveries have left for the status with this one's result. */
+  private void recordGap(Optional<MissingSpan> missing, boolean acceptsLoss) {
+    Optional<RecoveryGap> found = missing.map(span -> new RecoveryGap(span.from(), span.until()));
+    found.ifPresent(gap -> gap.store(writer));
+    for (RecoveryGap gap : RecoveryGap.open(writer)) {
+      if (acceptsLoss || !found.equals(Optional.of(gap))) {
+        gap.close(writer);
+      }
+    }
   }
 
   private static Instant now() {
