@@ -130,7 +130,7 @@ public final class DeleteCommand extends JsonCommand {
     }
     if (preview.withoutPayload() > 0) {
       terminal.print(
-          "The condition could not read the payloads of %s, because they were erased or have expired."
+          "The condition could not read the payloads of %s, because they were erased, have expired or were never stored."
               .formatted(Numbers.count(preview.withoutPayload(), "event")));
     }
     if (preview.isEmpty()) {

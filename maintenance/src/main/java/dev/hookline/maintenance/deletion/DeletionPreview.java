@@ -93,7 +93,7 @@ public record DeletionPreview(
       ClickHouseClient client, TypedTable table, DeletedRows deleted, String period) {
     Columns columns = new Columns(table.rowSource(), "event_time", "received_at");
     String selected = period + " AND " + deleted.condition(columns);
-    long rows = count(client, table.storedName() + " WHERE " + selected);
+    long rows = count(client, table.storedName() + " FINAL WHERE " + selected);
     if (rows == 0 || !table.hasKey()) {
       return new TableRows(table.name(), rows, 0);
     }
@@ -104,7 +104,7 @@ public record DeletionPreview(
             .collect(Collectors.joining(", ", "sipHash64(toString(tuple(org, ", ")))"));
     String objects =
         """
-        (SELECT %1$s AS object FROM %2$s WHERE object IN (SELECT %1$s FROM %2$s WHERE %3$s)
+        (SELECT %1$s AS object FROM %2$s FINAL WHERE object IN (SELECT %1$s FROM %2$s FINAL WHERE %3$s)
         GROUP BY object HAVING min(%3$s))"""
             .formatted(key, table.storedName(), selected);
     return new TableRows(table.name(), rows, count(client, objects));

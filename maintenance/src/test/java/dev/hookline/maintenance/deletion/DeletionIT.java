@@ -94,6 +94,16 @@ class DeletionIT {
   }
 
   @Test
+  void thePreviewCountsARowOnceWhateverItsVersions() {
+    shop.run("SYSTEM STOP MERGES typed_orders");
+    shop.run(
+        "INSERT INTO typed_orders SELECT * REPLACE (version + 1 AS version) FROM typed_orders");
+
+    assertThat(service().preview(before("2024-01-01")).tables())
+        .containsExactly(new TableRows("orders", 1, 1));
+  }
+
+  @Test
   void theFilesOutliveARestoreAndTheWorkerDeletesWhatReturns() throws IOException {
     delete(where("event_id = 'test'"));
     delete(before("2024-01-01"));
