@@ -1,6 +1,8 @@
 package dev.hookline.cli.send;
 
 import dev.hookline.cli.send.ExportReader.BadRow;
+import java.util.EnumSet;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -35,8 +37,9 @@ enum CellNotation {
       String day = date.group(3) + "-" + pad(date.group(2)) + "-" + pad(date.group(1));
       return date.group(4) == null ? day : day + " " + pad(date.group(4)) + date.group(5);
     }
-    boolean fitsComma = WITH_COMMA.matcher(cell).matches();
-    boolean fitsPoint = WITH_POINT.matcher(cell).matches();
+    Set<CellNotation> fitting = fitting(cell);
+    boolean fitsComma = fitting.contains(DECIMAL_COMMA);
+    boolean fitsPoint = fitting.contains(DECIMAL_POINT);
     if (this == DECIMAL_COMMA && fitsComma) {
       return cell.replaceAll("[.\\h]", "").replace(',', '.');
     } else if (this == DECIMAL_POINT && fitsPoint) {
@@ -49,6 +52,18 @@ enum CellNotation {
               .formatted(cell, column));
     }
     return cell;
+  }
+
+  /** Returns the notations in which a cell is a number. */
+  static Set<CellNotation> fitting(String cell) {
+    Set<CellNotation> notations = EnumSet.noneOf(CellNotation.class);
+    if (WITH_COMMA.matcher(cell).matches()) {
+      notations.add(DECIMAL_COMMA);
+    }
+    if (WITH_POINT.matcher(cell).matches()) {
+      notations.add(DECIMAL_POINT);
+    }
+    return notations;
   }
 
   private static String pad(String digits) {

@@ -129,6 +129,7 @@ final class ExportReader {
     long firstLine = line;
     CSVParser parser = CSVFormat.RFC4180.builder().setDelimiter(separator).get().parse(text);
     CsvColumns columns = null;
+    DecimalMarkCheck decimalMark = new DecimalMarkCheck(options.notation());
     for (Iterator<CSVRecord> records = parser.iterator();
         problems.size() < MAX_PROBLEMS && records.hasNext(); ) {
       List<String> cells = records.next().toList();
@@ -137,6 +138,7 @@ final class ExportReader {
         columns = new CsvColumns(cells, line, separator, options);
         header = columns.names();
       } else if (!isEmpty && !columns.isHeader(cells)) {
+        cells.forEach(cell -> decimalMark.add(line, cell));
         try {
           rows.accept(line, columns.toJson(cells));
         } catch (BadRow e) {
@@ -145,6 +147,9 @@ final class ExportReader {
       }
       rowCharacters = 0;
       line = firstLine + parser.getCurrentLineNumber();
+    }
+    if (problems.isEmpty()) {
+      decimalMark.problem().ifPresent(problems::add);
     }
   }
 

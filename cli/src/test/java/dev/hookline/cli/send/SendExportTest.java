@@ -214,6 +214,25 @@ class SendExportTest {
   }
 
   @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      --decimal-point | 1.287,29  | --decimal-comma
+      --decimal-point | 12,50     | --decimal-comma
+      --decimal-comma | 1,287.29  | --decimal-point
+      --decimal-comma | 1.25      | --decimal-point
+      """)
+  void anAmbiguousNumberIsRefusedIfAnotherContradictsTheOption(
+      String option, String cell, String other) throws IOException {
+    for (String cells : List.of(cell + ";1.250", "1.250;" + cell)) {
+      CommandRun run = send("a.csv", "id;at;x;y\n1;1772616600;" + cells, option);
+      assertThat(run.err()).contains("'" + cell + "'", "'1.250'", other, "nothing was sent");
+    }
+    assertThat(bodies()).isEmpty();
+  }
+
+  @ParameterizedTest
   @ValueSource(strings = {"id: id", "each: data", "each: ., time: 'header:Date'"})
   void aSourceThatCannotLoadRowsIsRefusedWithTheWayOut(String source) throws IOException {
     describe(source);
