@@ -6,8 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.maintenance.recovery.RecoveryResult;
+import dev.hookline.status.RecoveryGap;
 import dev.hookline.tables.UserTableMigrator;
 import java.nio.file.Files;
+import java.time.Instant;
 import org.junit.jupiter.api.Test;
 
 class RecoverCommandIT extends AuditedInstallation {
@@ -34,7 +36,17 @@ class RecoverCommandIT extends AuditedInstallation {
         .contains("from 2026-03-02T09:59:00Z", "recover --accept-loss");
 
     recover(() -> {}, /* acceptsLoss= */ true, step -> {});
-    assertThat(commands.run("status").out()).doesNotContain("may be missing");
+    assertThat(commands.run("status").out()).doesNotContain("recover --accept-loss");
+  }
+
+  @Test
+  void aRecoveryThatFindsNoGapEndsTheWarningOfAnEarlierOne() throws Exception {
+    new RecoveryGap(Instant.EPOCH, Instant.parse("2026-03-02T10:00:00Z")).store(writer());
+    assertThat(commands.run("status").out()).contains("received before 2026-03-02T10:00:00Z");
+
+    recover(() -> {}, step -> {});
+
+    assertThat(commands.run("status").out()).doesNotContain("recover --accept-loss");
   }
 
   @Test

@@ -232,6 +232,12 @@ class SendExportTest {
     assertThat(bodies()).isEmpty();
   }
 
+  @Test
+  void aVersionDoesNotContradictAnOptionThatAnotherNumberConfirms() throws IOException {
+    send("a.csv", "id;at;version;x;y\n1;1772616600;1.25;1.250;12,50", "--decimal-comma");
+    assertThat(bodies()).singleElement().asString().contains("\"1.25\"", "\"1250\"", "\"12.50\"");
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"id: id", "each: data", "each: ., time: 'header:Date'"})
   void aSourceThatCannotLoadRowsIsRefusedWithTheWayOut(String source) throws IOException {
