@@ -77,6 +77,7 @@ x-command: &command
     HOOKLINE_AUDITOR_PASSWORD: "${HOOKLINE_AUDITOR_PASSWORD:?run deploy/docker/make-passwords}"
     HOOKLINE_WRITER_PASSWORD: "${HOOKLINE_WRITER_PASSWORD:?run deploy/docker/make-passwords}"
     HOOKLINE_JOB_PASSWORD: "${HOOKLINE_JOB_PASSWORD:?run deploy/docker/make-passwords}"
+    HOOKLINE_BUILDER_PASSWORD: "${HOOKLINE_BUILDER_PASSWORD:-}"
     HOOKLINE_MIGRATION_USER: "${HOOKLINE_MIGRATION_USER:-}"
     HOOKLINE_CLICKHOUSE_CLUSTER: "${HOOKLINE_CLICKHOUSE_CLUSTER:-}"
     HOOKLINE_MIGRATION_PASSWORD: "${HOOKLINE_MIGRATION_PASSWORD:-}"
@@ -446,6 +447,7 @@ services:
       - ./deploy/docker/clickhouse-backups.xml:/etc/clickhouse-server/config.d/backups.xml:ro
       - ./deploy/docker/clickhouse-crash-reports.xml:/etc/clickhouse-server/config.d/crash-reports.xml:ro
       - ./deploy/docker/clickhouse-drop.xml:/etc/clickhouse-server/config.d/drop.xml:ro
+      - ./deploy/docker/clickhouse-engines.xml:/etc/clickhouse-server/config.d/engines.xml:ro
       - ./deploy/docker/clickhouse-logs.xml:/etc/clickhouse-server/config.d/logs.xml:ro
       - ./deploy/docker/clickhouse-ports.xml:/etc/clickhouse-server/config.d/ports.xml:ro
       - ./deploy/docker/clickhouse-sync.xml:/etc/clickhouse-server/config.d/sync.xml:ro

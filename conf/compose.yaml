@@ -19,6 +19,8 @@ clickhouse:
   auditorPassword: "${HOOKLINE_AUDITOR_PASSWORD:-}"
   # for `migrate` and `rebuild`, and for `audit` to store its result
   writerPassword: "${HOOKLINE_WRITER_PASSWORD:-}"
+  # for `query --build`; `migrate` gives it to the user
+  builderPassword: "${HOOKLINE_BUILDER_PASSWORD:-}"
   # only for `migrate` and `recover`, which create the users
   jobPassword: "${HOOKLINE_JOB_PASSWORD:-}"
   migrationUser: "${HOOKLINE_MIGRATION_USER:-}"

@@ -49,7 +49,7 @@ components:
         repository: {type: [string, "null"], pattern: '^[^\s:/]+(/[^\s:/]+)+$', maxLength: 300, examples: [acme/orders]}
         environment: {type: [string, "null"], minLength: 1, maxLength: 300, default: production, examples: [staging]}
         status: {type: [string, "null"], enum: [success, failure, void, null], default: success, examples: [success]}
-        at: {type: [string, "null"], format: date-time, examples: ["2026-03-02T10:00:00Z"], description: Defaults to the time of receipt.}
+        at: {type: [string, "null"], format: date-time, examples: ["2026-03-02T10:00:00Z"], description: Defaults to the time that this id already has or else to the time of receipt.}
         version: {type: [string, "null"], minLength: 1, maxLength: 300, examples: [1.4.2]}
         url: {type: [string, "null"], pattern: '^https?://\S+$', maxLength: 2048, examples: ["https://ci.example.org/812"]}
     Incident:

@@ -22,4 +22,4 @@ LEFT JOIN
     GROUP BY source, entity_id
 ) AS reopenings USING (source, entity_id)
 WHERE org = {org:String} AND at IS NOT NULL AND (change <> 'reopened' OR resolved_at IS NULL)
-    AND ifNull(why_not, '') NOT IN ('not production', 'ignored alert')
+    AND ifNull(why_not, '') NOT IN ('not production', 'ignored alert', 'same outage')

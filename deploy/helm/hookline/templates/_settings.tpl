@@ -166,6 +166,7 @@ erasure:
   auditorPassword: "${HOOKLINE_AUDITOR_PASSWORD}"
   writerPassword: "${HOOKLINE_WRITER_PASSWORD}"
   jobPassword: "${HOOKLINE_JOB_PASSWORD}"
+  builderPassword: "${HOOKLINE_BUILDER_PASSWORD:-}"
   migrationUser: {{ quote .Values.clickhouse.migrationUser }}
   migrationPassword: "${HOOKLINE_MIGRATION_PASSWORD}"
 {{- end }}

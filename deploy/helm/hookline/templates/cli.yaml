@@ -39,7 +39,7 @@ spec:
           env:
             - {name: HOOKLINE_CONNECTIONS, value: /etc/hookline-connections}
             {{- include "hookline.env" (list $
-                  "HOOKLINE_MIGRATION_PASSWORD" "HOOKLINE_JOB_PASSWORD"
+                  "HOOKLINE_MIGRATION_PASSWORD" "HOOKLINE_JOB_PASSWORD" "HOOKLINE_BUILDER_PASSWORD?"
                   "HOOKLINE_ANALYST_PASSWORD" "HOOKLINE_AUDITOR_PASSWORD" "HOOKLINE_WRITER_PASSWORD" "HOOKLINE_OUTBOX_PASSWORD?"
                   "HOOKLINE_ERASURE_KEY?" "HOOKLINE_HASH_KEY?" "HOOKLINE_BACKUP_ACCESS_KEY_ID?" "HOOKLINE_BACKUP_SECRET_ACCESS_KEY?") | indent 12 }}
           volumeMounts:

@@ -22,9 +22,19 @@ CREATE VIEW ${database}.v_issue_objects
     url          String COMMENT 'address of its page at the provider; empty if unknown'
 ) AS
 SELECT
-    org, source, repo_id, project, issue_key, id, title, type, priority, status, category, close_reason, labels,
-    assignee_id, parent_key, created_at, due_at, resolved_at, url
-FROM ${database}.issues AS issue FINAL
+    org, source, repo_id, project, issue_key, id, title, toLowCardinality(if(has(lost, ('type', 0)), '', stored_type)) AS type,
+    priority, status, category, close_reason,
+    arrayFilter(label -> NOT has(lost, ('label', CRC32(label))), arrayDistinct(arrayConcat(stored_labels, gained_labels))) AS labels,
+    if(stored_assignee = '' OR has(lost, ('assignee', CRC32(stored_assignee))), new_assignee, stored_assignee) AS assignee_id,
+    parent_key, created_at, if(has(lost, ('milestone', 0)), NULL, stored_due_at) AS due_at, resolved_at, url
+FROM
+(
+    SELECT
+        * EXCEPT (type, labels, assignee_id, due_at), type AS stored_type, labels AS stored_labels, assignee_id AS stored_assignee,
+        due_at AS stored_due_at, 'issue' AS object_type, bitShiftRight(version, 20) AS version_time
+    FROM ${database}.issues FINAL
+) AS issue
+LEFT JOIN ${database}.internal_seconds_with_removals AS removals USING (org, source, object_type, id, version_time)
 LEFT JOIN
 (
     SELECT org, source, repo_id, argMax(name, (version, name)) AS project

@@ -27,9 +27,15 @@ CREATE VIEW ${database}.v_pull_request_objects
     url              String COMMENT 'address of its page at the provider; empty if unknown'
 ) AS
 SELECT
-    org, source, repo_id, repo_name, number, id, title, author_id, author_login, author_is_bot, state, draft, labels,
+    org, source, repo_id, repo_name, number, id, title, author_id, author_login, author_is_bot, state, draft,
+    arrayFilter(label -> NOT has(lost, ('label', CRC32(label))), arrayDistinct(arrayConcat(stored_labels, gained_labels))) AS labels,
     created_at, merged_at, closed_at, head_ref, base_ref, merge_commit_sha, additions, deletions, changed_files, issue_keys, url
-FROM ${database}.pull_requests AS pull_request FINAL
+FROM
+(
+    SELECT * EXCEPT (labels), labels AS stored_labels, 'pull_request' AS object_type, bitShiftRight(version, 20) AS version_time
+    FROM ${database}.pull_requests FINAL
+) AS pull_request
+LEFT JOIN ${database}.internal_seconds_with_removals AS removals USING (org, source, object_type, id, version_time)
 LEFT JOIN
 (
     SELECT org, source, repo_id, argMax(name, (version, name)) AS repo_name

@@ -62,13 +62,13 @@ export function tableCard(kind, title, about, units, rows) {
 }
 
 function attemptText({ at, result, detail }) {
-  return `${time(at)} ${result}${detail && `: ${detail}`}`;
+  return `${time(at)} UTC ${result}${detail && `: ${detail}`}`;
 }
 
 function messageRow(message) {
   const attempts = message.history.map(attemptText);
   const waitsFor = message.due_at
-    ? `due at ${time(message.due_at)}`
+    ? `due at ${time(message.due_at)} UTC`
     : "behind an earlier message of its subject";
   const origin = element("p", {}, `${message.org} · ${message.rule} · ${message.id}`);
   return [
@@ -105,8 +105,8 @@ function tableCards({ messages, destinations, rules }) {
     tableCard(
       "wide",
       "Last alerts",
-      "The newest 50 of all organisations, in UTC. “hookline outbox retry ID” sends a failed alert again.",
-      { message: null, state: null, destination: null, created: null, attempts: null },
+      "The newest 50 of all organisations. “hookline outbox retry ID” sends a failed alert again.",
+      { message: null, state: null, destination: null, "created (UTC)": null, attempts: null },
       messages.map(messageRow),
     ),
     tableCard(

@@ -3,7 +3,7 @@ import { sqlLink } from "./sql-editor.js";
 import { currentPage, filters, navigate, link, parameter } from "./url.js";
 import { alertCards, watchAlerts } from "./alerts.js";
 import { get, poller } from "./api.js";
-import { element, pageTitle, replace, setText } from "./dom.js";
+import { element, pageTitle, replace, setText, switchOn, switchedOn } from "./dom.js";
 import { latestEventsCard, watchLatestEvents } from "./events.js";
 import { showFilters } from "./filters.js";
 import { showObjectPage } from "./object-page.js";
@@ -17,8 +17,11 @@ import { tableSummaryCards, watchTableSummaries } from "./table-summaries.js";
 
 const REFRESH_MS = 15_000;
 const RETRY_MS = 2_000;
-const LIST_VIEWS = `-- These are the views to query. DESCRIBE v_events explains the columns of one.
-SHOW TABLES LIKE 'v\\_%'`;
+const LIST_VIEWS = `-- These are the views and tables to query. DESCRIBE v_events explains the columns of one.
+SELECT if(database = currentDatabase(), '', database || '.') || name AS view_or_table FROM system.tables
+WHERE (database = currentDatabase() AND startsWith(name, 'v_') AND NOT endsWith(name, '_with_payloads'))
+    OR (database IN (currentDatabase() || '_own', currentDatabase() || '_work') AND NOT match(name, '^[._]'))
+ORDER BY view_or_table`;
 const PIPELINE_CARDS = [
   pipelineCard,
   sourceCards,
@@ -39,6 +42,10 @@ let pages;
 let requestedUrl, shownUrl;
 /** The response that each card shows, as JSON. */
 const rendered = new WeakMap();
+/** For each URL that the user has left, the scroll position and the chosen view of each card. */
+const places = new Map();
+/** The place to return to, if the browser's history led to the requested URL. */
+let formerPlace;
 
 const showPage = poller(async (isOutdated) => {
   const page = currentPage();
@@ -140,7 +147,8 @@ async function showCards(page, choices, isOutdated) {
     const unknown = `No data: no event of the organisation “${choices.org}” has arrived.`;
     return showMessage(page, choices.org ? unknown : plugin.noDataText);
   }
-  if (!choices.hasEvents) return showWithoutEvents(page, choices, isOutdated);
+  // The search also finds the refused deliveries of an organisation that has no event yet.
+  if (!choices.hasEvents && page !== "search") return showWithoutEvents(page, choices, isOutdated);
   if (plugin.objectPages.has(page)) return showObject(page, choices.org, isOutdated);
   if (plugin.tabs.has(page)) return showTab(page, choices.org, isOutdated);
   return showPanels(page, isOutdated);
@@ -159,7 +167,7 @@ async function showWithoutEvents(page, choices, isOutdated) {
 async function showObject(page, org, isOutdated) {
   const title = await showObjectPage(page, content, org, isOutdated);
   if (isOutdated()) return;
-  if (shownUrl !== requestedUrl) scrollTo(0, 0);
+  if (shownUrl !== requestedUrl && !returnToPlace()) scrollTo(0, 0);
   shownUrl = requestedUrl;
   showTitle(title ?? pageTitle(page));
   setText(scope, `${org}, times in ${parameter("tz") || "UTC"}`);
@@ -169,7 +177,7 @@ async function showTab(page, org, isOutdated) {
   if (shownUrl !== requestedUrl) showMessage(page);
   const filter = await plugin.tabs.get(page)(content, org, isOutdated);
   if (isOutdated()) return;
-  if (shownUrl !== requestedUrl) scrollToAnchor();
+  if (shownUrl !== requestedUrl && !returnToPlace()) scrollToAnchor();
   shownUrl = requestedUrl;
   setText(scope, filter);
 }
@@ -188,7 +196,7 @@ async function showPanels(page, isOutdated) {
   shownUrl = requestedUrl;
   setText(scope, loaded.filter);
   responses.forEach(showCard);
-  if (isNewUrl) scrollToAnchor();
+  if (isNewUrl && !returnToPlace()) scrollToAnchor();
   // A card keeps its previous numbers if a refresh fails, so the page must warn that they are stale.
   const failed = responses.find(({ panel, error }) => error && isLoaded(panel));
   if (failed) throw failed.error;
@@ -201,6 +209,21 @@ async function loadPanel(panel) {
   } catch (error) {
     return { panel, error };
   }
+}
+
+function currentPlace() {
+  const cards = [...content.querySelectorAll(".card[id]")];
+  return { top: scrollY, views: new Map(cards.map((card) => [card.id, switchedOn(card)])) };
+}
+
+/** Returns whether there was a former place. The browser cannot restore it, because the cards load later. */
+function returnToPlace() {
+  if (!formerPlace) return false;
+  for (const card of content.querySelectorAll(".card[id]")) {
+    switchOn(card, formerPlace.views.get(card.id) ?? []);
+  }
+  scrollTo(0, formerPlace.top);
+  return true;
 }
 
 function scrollToAnchor() {
@@ -226,7 +249,7 @@ function isLoaded(panel) {
 function showCard(response) {
   // The query's time range ends now, so it differs in each response, even if the numbers do not.
   const { panel, table, error, sql } = response;
-  const json = JSON.stringify({ ...response, sql: null });
+  const json = JSON.stringify({ ...response, sql: null, filter: null });
   const old = document.getElementById(`panel-${panel.name}`);
   if (isLoaded(panel) && (error || rendered.get(old) === json)) return;
   const note = ignoredFiltersNote(panel);
@@ -253,10 +276,12 @@ function showMessage(page, text) {
   if (text) content.prepend(element("p", { class: "card wide empty" }, text));
 }
 
-function route() {
+function route(event) {
   const successor = plugin.movedPages.get(currentPage());
   if (successor) setParameter("page", successor);
   if (requestedUrl !== link()) {
+    if (shownUrl === requestedUrl) places.set(shownUrl, currentPlace());
+    formerPlace = event?.isTrusted && places.get(link());
     requestedUrl = link();
     main.ariaBusy = true;
     content.classList.add("outdated");

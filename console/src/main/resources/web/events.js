@@ -98,7 +98,7 @@ function showOptions(box, selected, names) {
 }
 
 function showList(selection, table) {
-  const json = JSON.stringify([selection, table]);
+  const json = JSON.stringify([selection, filters(), table]); // the links contain the filters
   if (json === shown) return;
   shown = json;
   const zoned = (column) => ({ ...column, label: `${column.label} (${selection.tz || "UTC"})` });

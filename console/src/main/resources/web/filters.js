@@ -12,6 +12,8 @@ const fields = form.elements;
 const daysProblem = document.getElementById("days-problem");
 /** The URL of the last date that was entered since the date fields got the focus. */
 let typedUrl;
+/** The URL from before the user began to edit the focused date field. */
+let previousUrl;
 /** The choices and filters that the form shows, as JSON. */
 let renderedState;
 /** The names that the comboboxes suggest. */
@@ -139,24 +141,34 @@ addEventListener("popstate", (event) => {
 
 /** Returns what is wrong with the date fields, or an empty string. */
 function daysError() {
-  if (!form.checkValidity()) return "Enter both days in full, in the years 2000 to 2099.";
+  for (const [name, day] of Object.entries({ first: fields.from, last: fields.to })) {
+    if (!day.value) return `The ${name} day does not exist, or is incomplete.`;
+    if (!day.validity.valid) return `The ${name} day must be in the years 2000 to 2099.`;
+  }
   return fields.from.value > fields.to.value ? "The first day is after the last day." : "";
 }
 
-/** Shows the entered days. Each keystroke changes them, so all but the first change replace the history's entry. */
+/**
+ * Shows the entered days. Each keystroke changes them, so all but the first change replace the
+ * history's entry. Typing 31 November passes the 3rd, so an invalid day undoes the earlier keystrokes.
+ */
 function applyDays() {
-  if (daysError()) return;
-  const days = { from: fields.from.value, to: addDays(fields.to.value, 1) };
-  navigate(changed(days), location.href === typedUrl);
+  if (daysError() && location.href === previousUrl) return;
+  const url = daysError()
+    ? previousUrl
+    : changed({ from: fields.from.value, to: addDays(fields.to.value, 1) });
+  navigate(url, location.href === typedUrl);
   typedUrl = location.href;
 }
 
 /** Reports invalid days only once the user is done, because a half-typed date is often invalid. */
 function finishDays() {
   typedUrl = null;
-  setText(daysProblem, daysError() && `${daysError()} The page shows the last valid range.`);
+  previousUrl = location.href;
+  setText(daysProblem, daysError() && `${daysError()} The page shows the previous range.`);
 }
 
+form.addEventListener("focusin", () => (previousUrl = location.href));
 form.addEventListener("focusout", ({ target, relatedTarget }) => {
   if (target.type === "date" && relatedTarget?.type !== "date") finishDays();
 });

@@ -20,13 +20,14 @@ export function linked(text, target) {
   return href ? element("a", { href }, content) : content;
 }
 
-/** Formats an ISO timestamp in the page's time zone. A length of 19 includes the seconds. */
+/** Formats an ISO timestamp in the page's time zone, which it names. A length of 19 includes the seconds. */
 export function time(iso, length = 16) {
-  const format = (timeZone) => new Date(iso).toLocaleString("sv", { timeZone }).slice(0, length); // Swedish has ISO dates
+  const format = (timeZone) =>
+    `${new Date(iso).toLocaleString("sv", { timeZone }).slice(0, length)} ${timeZone}`; // Swedish has ISO dates
   try {
     return format(parameter("tz") || "UTC");
   } catch {
-    return `${format("UTC")} UTC`; // the URL has an unknown zone
+    return format("UTC"); // the URL has an unknown zone
   }
 }
 
@@ -34,7 +35,7 @@ export function statusTag({ text, level }) {
   return element("span", { class: "tag", "data-level": level }, plain(text, 30));
 }
 
-function itemView({ name, link, title, status, detail, wait }) {
+function itemView({ name, link, title, status, detail, advice, wait }) {
   const description = element(
     "div",
     {},
@@ -42,6 +43,7 @@ function itemView({ name, link, title, status, detail, wait }) {
     " ",
     element("bdi", {}, plain(title)),
     detail ? element("p", {}, plain(detail, 400)) : null,
+    advice ? element("p", {}, advice) : null,
   );
   return element(
     "li",

@@ -1,6 +1,9 @@
 // The deliveries that the gateway refused, each with its cause and what to do.
 import { card, cell, tableCard } from "./alerts.js";
+import { get } from "./api.js";
 import { element, replaceIfChanged } from "./dom.js";
+import { itemsCard, plain, time } from "./items.js";
+import { parameter } from "./url.js";
 
 const TITLE = "Refused deliveries";
 const ABOUT =
@@ -99,6 +102,44 @@ function refusalCard(refusals) {
     { source: null, response: null, requests: "NUMBER", "last (UTC)": null, "what to do": null },
     [...refusals].sort((a, b) => new Date(b.last) - new Date(a.last)).map(refusalRow),
   );
+}
+
+function refusalItem({ receivedAt, source, type, status, reason, summary, signed }) {
+  const sender = signed ? "" : " Its signature is not verified, so anyone may have sent it.";
+  const fix = REASONS[reason]?.[1] ?? "";
+  return {
+    name: type || "Unknown type",
+    title: source ? `from ${source}` : "at an unknown URL",
+    link: "",
+    status: { text: "Refused", level: "bad" },
+    detail: `Received ${time(receivedAt, 19)}. ${status} ${summary}.${sender}`,
+    advice: fix,
+  };
+}
+
+/** Makes a search also list the refused deliveries that have the searched id. */
+export function withRefusals(searchCards) {
+  return async (org) => {
+    const q = parameter("q").trim();
+    if (!q) return searchCards(org);
+    const [[title, cards], { refusals, problems }] = await Promise.all([
+      searchCards(org).catch((error) => {
+        if (!error.isPermanent) throw error;
+        return ["Search", [element("p", { class: "card wide empty" }, plain(error.message))]];
+      }),
+      get("refusals", { org, q }),
+    ]);
+    const found = cards.filter((card) => !card.classList.contains("empty"));
+    if (refusals.length > 0) {
+      const card = itemsCard({ title: TITLE, items: refusals.reverse().map(refusalItem) });
+      card.classList.add("wide");
+      return [title, [...found, card]];
+    }
+    if (found.length === 0 && problems.length > 0) {
+      cards[0].append(" A gateway does not respond, so its refusals were not searched.");
+    }
+    return [title, cards];
+  };
 }
 
 /** Shows the refusals of /api/pipeline, the latest first. */

@@ -4,13 +4,14 @@ import { element } from "./dom.js";
 import { deliveryItem } from "./events.js";
 import { itemsCard, plain } from "./items.js";
 import { plugin } from "./plugin.js";
+import { withRefusals } from "./refusals.js";
 import { link, navigate, parameter } from "./url.js";
 
 const HINT = "Search for the whole id of an event or a delivery.";
 const form = document.querySelector("[role=search]");
 export const searchBox = form.elements.q;
 
-plugin.objectPages.set("search", { subject: "q", cards: deliveryCards });
+plugin.objectPages.set("search", { subject: "q", cards: withRefusals(deliveryCards) });
 
 async function deliveryCards(org) {
   const q = parameter("q").trim();

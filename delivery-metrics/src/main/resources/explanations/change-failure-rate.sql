@@ -14,7 +14,8 @@ SELECT
     concat('deployment:', deployment_key) AS link,
     failed AS is_failure,
     url,
-    entity_id
+    entity_id,
+    is_change_guessed AS is_guess
 FROM internal_dora_deployments(
     org = {org:String}, repo_id = {repo_id:UInt64}, team = {team:String}, service = {service:String},
     `from` = {from:DateTime64(3, 'UTC')}, `to` = {to:DateTime64(3, 'UTC')}) AS d

@@ -3,7 +3,7 @@
 -- total: sum
 -- about: Events that were stored, by hour and type.
 SELECT
-    hour AS at,
+    greatest(hour, {from:DateTime64(3, 'UTC')}) AS at,
     source AS object,
     event_type AS title,
     toNullable(toFloat64(events)) AS value,
@@ -12,6 +12,5 @@ SELECT
     '' AS link,
     '' AS url,
     '' AS entity_id
-FROM v_events_by_hour
-WHERE org = {org:String}
-    AND at >= {from:DateTime64(3, 'UTC')} AND at < {to:DateTime64(3, 'UTC')}
+FROM internal_event_counts(org = {org:String}, period = 'year', tz = 'UTC',
+    `from` = {from:DateTime64(3, 'UTC')}, `to` = {to:DateTime64(3, 'UTC')})

@@ -13,7 +13,8 @@ SELECT
     ifNull(d.why_not, if(knows_failures, '', 'no source of failures')) AS why_not,
     concat('deployment:', deployment_key) AS link,
     url,
-    entity_id
+    entity_id,
+    is_change_guessed AS is_guess
 FROM internal_dora_deployments(
     org = {org:String}, repo_id = {repo_id:UInt64}, team = {team:String}, service = {service:String},
     `from` = {from:DateTime64(3, 'UTC')}, `to` = {to:DateTime64(3, 'UTC')}) AS d

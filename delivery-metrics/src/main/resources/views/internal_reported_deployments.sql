@@ -5,6 +5,7 @@ CREATE VIEW ${database}.internal_reported_deployments AS
 SELECT
     countIf(problem = 'manifests') AS of_manifests,
     countIf(problem = 'guessed' AND is_repository_guessed) AS guessed,
+    countIf(is_change_guessed) AS maybe_unchanged,
     countIf(sha IS NULL AND (method = 'flux' OR repo_name <> '')) AS without_commit,
     if((countIf(changes = 0 AND sha IS NOT NULL AND (service, succeeded_at) IN (
         SELECT service, min(succeeded_at) FROM ${database}.fact_deployments FINAL

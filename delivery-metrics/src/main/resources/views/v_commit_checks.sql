@@ -15,7 +15,7 @@ CREATE VIEW ${database}.v_commit_checks
     conclusion     String COMMENT 'the first of these that a deciding run has: failure, cancelled, unfinished, success, skipped',
     succeeded      Nullable(Bool) COMMENT 'true for success, false for failure; otherwise NULL',
     checked_at     DateTime64(3, 'UTC') COMMENT 'when its first run was requested',
-    run_seconds    Nullable(Int64) COMMENT 'time of the longest deciding run; NULL while one has not ended',
+    run_seconds    Nullable(Int64) COMMENT 'time of the longest deciding run; NULL while one has not ended, or if its jobs are not known',
     queued_seconds Nullable(Int64) COMMENT 'the longest queue time of a deciding run; NULL if none is known',
     run_id         UInt64 COMMENT 'the longest deciding run with that conclusion, as in v_workflow_runs'
 ) AS
@@ -54,7 +54,7 @@ FROM
                 [1, 1, 1, 2, 2, 4, 4, 5], 3), attempt) AS result,
             min(started_at) AS first_at,
             max(started_at) AS last_at,
-            if(argMax(run_seconds IS NULL, attempt), NULL, max(run_seconds)) AS longest,
+            if(count(run_seconds) = count(), max(run_seconds), NULL) AS longest,
             max(queued_seconds) AS longest_wait
         FROM ${database}.fact_workflow_runs FINAL
         -- pull_request_sync is Gitea's event for a push to a pull request, and external is GitLab's for the checks of

@@ -7,7 +7,9 @@ const NOT_COMPUTED =
   "Nothing has been tested yet. The worker computes the findings once an hour, and 'hookline findings --refresh' computes them now.";
 const NONE =
   "Nothing was found. That does not mean that all is well: the test misses small shifts, and problems older than 26 weeks.";
-const NOT_TESTED =
+const NOT_COVERED =
+  "was tested for these filters. The test covers each service and each team as a whole.";
+const TOO_LITTLE_DATA =
   "could be tested, because there is too little data. A test needs 10 weeks with data, and 12 changes or deployments.";
 /**
  * The panel that lists the rows behind each kind of finding. A shift uses its metric's explanation
@@ -46,13 +48,15 @@ export function findingViews({ columns, rows }, link, explanation) {
     .filter(({ kind }) => kind)
     .map((finding) => findingView(finding, link));
   const { tested_series: tested, small_series: small } = field(rows[0], "value");
+  const untested = small > 0 ? TOO_LITTLE_DATA : NOT_COVERED;
   if (items.length === 0 && tested === 0) {
-    return [element("p", { class: "nothing" }, `Nothing ${NOT_TESTED}`)];
+    return [element("p", { class: "nothing" }, `Nothing ${untested}`)];
   }
+  const zone = /\(.*/.exec(columns.find(({ name }) => name === "computed_at").label);
   const coverage =
     tested > 0
-      ? `${tested} of ${tested + small} metrics had enough data for the test at ${field(rows[0], "text").computed_at}.`
-      : `Nothing else ${NOT_TESTED}`;
+      ? `${tested} of ${tested + small} metrics had enough data for the test at ${field(rows[0], "text").computed_at} ${zone}.`
+      : `Nothing else ${untested}`;
   if (items.length === 0) {
     return [element("p", { class: "nothing" }, NONE), element("p", { class: "legend" }, coverage)];
   }

@@ -5,16 +5,16 @@ import { latestEventsCard } from "./events.js";
 import "./metric-panel.js";
 import { addFigure, pipelineCard } from "./pipeline.js";
 import { plugin } from "./plugin.js";
-import { refusalCards } from "./refusals.js";
+import { refusalCards, withRefusals } from "./refusals.js";
 import { searchBox } from "./search.js";
 import { searchCards } from "./search-results.js";
 import { showFirstStep, showSetup, showSources } from "./setup.js";
 import { sourceCards } from "./sources.js";
 import { tableSummaryCards } from "./table-summaries.js";
 import { objectCards } from "./trace.js";
-import { link } from "./url.js";
+import { currentPage, link } from "./url.js";
 
-const SEARCH_HINT = "Service, ticket, commit";
+const SEARCH_HINT = "Service, ticket, delivery id, commit";
 const TRACE_PAGES = ["change", "deployment", "incident", "issue"];
 /** The pages that are shown even if none of the organisation's sources feeds the delivery metrics. */
 const EVENT_PAGES = ["pipeline", "setup"];
@@ -62,13 +62,16 @@ let eventsOnly = false;
 function adaptTo(choices) {
   if (eventsOnly === choices.eventsOnly) return false;
   eventsOnly = choices.eventsOnly;
-  searchBox.placeholder = eventsOnly ? "Event id" : SEARCH_HINT;
+  searchBox.placeholder = eventsOnly ? "Event or delivery id" : SEARCH_HINT;
   return true;
 }
 
 /** Returns the URL for "service:NAME", "team:NAME" or "explain:METRIC:SERIES". */
 function objectLink(kind, key) {
-  if (kind === "service" || kind === "team") return link({ page: "delivery", [kind]: key });
+  // The search and the other object pages ignore the filters, which may therefore exclude the subject.
+  const others = plugin.objectPages.has(currentPage()) && { service: "", team: "", repo: "" };
+  const changes = { page: "delivery", ...others, [kind]: key };
+  if (kind === "service" || kind === "team") return link(changes);
   if (kind !== "explain") return null;
   const [, explain, series] = /^([^:]*):?(.*)$/s.exec(key);
   return link({ explain, series });
@@ -88,7 +91,7 @@ Object.assign(plugin, {
 });
 plugin.movedPages.set("people-and-agents", "pull-requests");
 plugin.tabs.set("setup", (...args) => (eventsOnly ? showSources : showSetup)(...args));
-plugin.objectPages.set("search", { subject: "q", cards: searchCards });
+plugin.objectPages.set("search", { subject: "q", cards: withRefusals(searchCards) });
 for (const page of TRACE_PAGES) {
   plugin.objectPages.set(page, { subject: "id", cards: (org) => objectCards(page, org) });
 }

@@ -25,8 +25,10 @@ function areTimestamps(values) {
 
 function header({ columns, rows }, i) {
   const { label, unit } = columns[i];
-  const suffix = areTimestamps(rows.map((row) => row[i].value)) ? "UTC" : UNITS[unit];
-  return suffix ? `${label} (${suffix})` : label;
+  // The raw values are in UTC, whichever zone the label names.
+  const isTime = areTimestamps(rows.map((row) => row[i].value));
+  if (isTime) return label.replace(/( \(\S+\))?$/, " (UTC)");
+  return UNITS[unit] ? `${label} (${UNITS[unit]})` : label;
 }
 
 /**

@@ -46,17 +46,48 @@ export function setText(node, text) {
   if (node.textContent !== text) node.textContent = text;
 }
 
-/** Replaces an element by a newer version, and keeps the focus, the scroll position and the chosen view. */
+/** Returns the names of an element's toggles that are on, such as the one that unfolds a list. */
+export function switchedOn(parent) {
+  return [...parent.querySelectorAll(SWITCHED_ON)].map(({ dataset }) => dataset.toggle);
+}
+
+export function switchOn(parent, toggles) {
+  for (const name of toggles) {
+    parent.querySelector(`[data-toggle="${name}"]:not(${SWITCHED_ON})`)?.click();
+  }
+}
+
+/** Replaces an element by a newer version, and keeps the focus, the selected text, the scroll position and the chosen view. */
 export function replace(old, created) {
   const controls = (parent) => [...parent.querySelectorAll("a, button, [tabindex]")];
   const focused = controls(old).indexOf(document.activeElement);
   const { scrollLeft = 0, scrollTop = 0 } = old.querySelector(".scroll") ?? {};
+  const selectIn = selectionOf(old);
   old.replaceWith(created);
-  for (const { dataset } of old.querySelectorAll(SWITCHED_ON)) {
-    created.querySelector(`[data-toggle="${dataset.toggle}"]`)?.click();
-  }
+  switchOn(created, switchedOn(old));
   created.querySelector(".scroll")?.scrollTo(scrollLeft, scrollTop);
   controls(created)[focused]?.focus({ preventScroll: true });
+  selectIn(created);
+}
+
+/** Returns a function that selects the same text in a newer version of an element, if it is still at its position. */
+function selectionOf(old) {
+  const selection = getSelection();
+  const { anchorNode, anchorOffset, focusNode, focusOffset } = selection;
+  const text = old.contains(anchorNode) && old.contains(focusNode) && String(selection);
+  return (created) => {
+    if (!text) return;
+    const twin = (node) =>
+      node === old
+        ? created
+        : twin(node.parentNode).childNodes[[...node.parentNode.childNodes].indexOf(node)];
+    try {
+      selection.setBaseAndExtent(twin(anchorNode), anchorOffset, twin(focusNode), focusOffset);
+    } catch {
+      // The newer version has no such position.
+    }
+    if (String(selection) !== text) selection.removeAllRanges();
+  };
 }
 
 export function replaceIfChanged(old, created) {

@@ -33,10 +33,13 @@ export function tableView(table, title, content = () => null) {
   const classes = columns.map((_, i) => !compounds[i] && columnClass(table, i));
   const key = JSON.stringify([title, columns.map(({ name }) => name)]);
 
+  const owners = ownerColumns(table, shown);
+
   function cellView(row, i) {
+    const owner = i === 0 && owners.map((n) => row[n].text).join(" · ");
     return element(
       "td",
-      { class: classes[i] },
+      { class: classes[i], "data-owner": owner || false },
       content(row, i) || compounds[i]?.(row) || linkedText(columns, row, i),
     );
   }
@@ -90,6 +93,16 @@ export function tableView(table, title, content = () => null) {
   );
   sort();
   return view;
+}
+
+/**
+ * Returns the columns that tell the rows apart if the first does not, such as a job's workflow and
+ * repository. On a phone, the first cell repeats them, because only it stays in view.
+ */
+function ownerColumns({ columns, rows }, shown) {
+  const firstNumber = shown.findIndex((i) => columns[i].unit);
+  const isUnique = new Set(rows.map((row) => row[0].text)).size === rows.length;
+  return isUnique || firstNumber < 0 ? [] : shown.slice(1, Math.min(firstNumber, 3));
 }
 
 function columnClass({ columns, rows }, i) {

@@ -1,8 +1,9 @@
 -- title: CI at a glance
 -- order: 400
 -- chart: value
--- about: A commit's runs from pushes, pull requests and merge queues. Scheduled runs, manual runs and Dependabot's searches for updates are only in the table of workflows. A commit fails if the last attempt of one of its runs failed. A newer run of the same workflow and event replaces an older one. The success rate leaves out the other commits with a cancelled or unfinished run. GitHub also reports a hung run as cancelled. Both times are the longest among a commit's runs. The queue time is the wait for a runner while no job ran. Without events about jobs, the time of the checks includes that wait. A service has all commits of its repositories. Each number is compared with the previous period, and a difference may be chance. A faded bar is a period that has not ended.
+-- about: A commit's runs from pushes, pull requests and merge queues. Scheduled runs, manual runs and Dependabot's searches for updates are only in the table of workflows. A commit fails if the last attempt of one of its runs failed. A newer run of the same workflow and event replaces an older one. The success rate leaves out the other commits with a cancelled or unfinished run. GitHub also reports a hung run as cancelled. Both times are the longest among a commit's runs. The queue time is the wait for a runner while no job ran. Without events about jobs, both times are unknown, unless the provider reports them. 'hookline import --jobs' fetches the jobs. A service has all commits of its repositories. Each number is compared with the previous period, and a difference may be chance. A faded bar is a period that has not ended.
 WITH checked_at AS at, countIf(conclusion = 'cancelled') AS cancelled, countIf(conclusion = 'success' AND reruns > 0) AS rerun,
+    countIf(conclusion = 'success' AND run_seconds IS NULL) AS untimed,
     if(conclusion = 'unfinished', NULL, queued_seconds) AS wait_seconds,
     (at < {from:DateTime64(3, 'UTC')}) + (at < {before:DateTime64(3, 'UTC')}) AS age,
     toDate(dateTrunc({period:String}, greatest(at, {from:DateTime64(3, 'UTC')}), {tz:String})) AS first_day
@@ -15,7 +16,8 @@ SELECT
         if(rerun > 0, concat(', ', toString(rerun), ' after a re-run'), '')
             || if(cancelled > 0, concat('; ', toString(cancelled), ' more cancelled'), '')) AS success_share,
     ('Time of the checks', 'run-time', 'successful commit',
-        quantileExactInclusiveIf(0.5)(run_seconds, conclusion = 'success'), countIf(conclusion = 'success')) AS median_run_seconds,
+        quantileExactInclusiveIf(0.5)(run_seconds, conclusion = 'success'), countIf(conclusion = 'success') - untimed,
+        if(untimed > 0, concat('; ', toString(untimed), ' more whose jobs are not known'), '')) AS median_run_seconds,
     ('Queue time', 'queue-time', 'commit', quantileExactInclusive(0.5)(wait_seconds), count(wait_seconds)) AS median_queue_seconds
 FROM v_commit_checks
 WHERE org = {org:String} AND at < {to:DateTime64(3, 'UTC')}

@@ -1,7 +1,7 @@
 -- title: Audits
 -- order: 650
 -- chart: table
--- about: Whether each accepted event is stored exactly once. An audit compares events in Kafka with rows in ClickHouse, for all organisations. "Records" says which part of Kafka it read. Each compared event was stored, dropped as a duplicate, rejected or lost. The worker runs audits, and so does "hookline audit". The newest audit comes first.
+-- about: The newest audit, and earlier ones that had new events. An audit checks that each accepted event is stored exactly once, by comparing events in Kafka with rows in ClickHouse, for all organisations. "Records" says which part of Kafka it read. Each compared event was stored, dropped as a duplicate, rejected or lost. The worker runs audits, and so does "hookline audit".
 -- The offsets count every record. `accepted` counts identities, so it does not add up with `rejected`.
 WITH arraySum(mapValues(JSONExtract(report, 'to_offsets', 'Map(String, Int64)')))
     - arraySum(mapValues(JSONExtract(report, 'from_offsets', 'Map(String, Int64)'))) AS offsets
@@ -20,6 +20,7 @@ SELECT
         + aggregate_difference + view_difference + object_difference + table_difference + fact_difference AS differences
 FROM v_audits
 WHERE audited_at >= {from:DateTime64(3, 'UTC')} AND audited_at < {to:DateTime64(3, 'UTC')}
-    AND (accepted > 0 OR table_difference > 0 OR after_gap OR NOT continuous)
+    AND (accepted > 0 OR table_difference > 0 OR after_gap OR NOT continuous OR result = 'wrong'
+        OR audited_at = (SELECT max(audited_at) FROM v_audits))
 ORDER BY audited_at DESC
 LIMIT 20

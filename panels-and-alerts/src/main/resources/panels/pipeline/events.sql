@@ -8,9 +8,9 @@ FROM internal_periods(period = {period:String}, tz = {tz:String},
     `from` = {from:DateTime64(3, 'UTC')}, `to` = {to:DateTime64(3, 'UTC')}) AS p
 LEFT JOIN
 (
-    SELECT toDate(dateTrunc({period:String}, hour, {tz:String})) AS period_start, sum(events) AS events
-    FROM v_events_by_hour
-    WHERE org = {org:String} AND hour >= {from:DateTime64(3, 'UTC')} AND hour < {to:DateTime64(3, 'UTC')}
+    SELECT period_start, sum(events) AS events
+    FROM internal_event_counts(org = {org:String}, period = {period:String}, tz = {tz:String},
+        `from` = {from:DateTime64(3, 'UTC')}, `to` = {to:DateTime64(3, 'UTC')})
     GROUP BY period_start
 ) AS e ON p.period_start = e.period_start
 ORDER BY period_start

@@ -45,9 +45,13 @@ public final class Migrator {
 
   /** Uses the given schemas, of which the first is the pipeline's. */
   public Migrator(MigrationSettings settings, List<Schema> schemas) {
+    this(settings, schemas, /* isDryRun= */ false);
+  }
+
+  private Migrator(MigrationSettings settings, List<Schema> schemas, boolean isDryRun) {
     this.settings = settings;
     this.schemas = List.copyOf(schemas);
-    this.client = new MigrationClient(settings);
+    this.client = new MigrationClient(settings, isDryRun);
     this.cluster = new ClusterCheck(client, settings);
     this.template =
         new SqlTemplate()
@@ -55,7 +59,8 @@ public final class Migrator {
             .text("job_password_sha256", sha256(settings.jobPassword()))
             .text("auditor_password_sha256", sha256(settings.auditorPassword()))
             .text("writer_password_sha256", sha256(settings.writerPassword()))
-            .text("analyst_password_sha256", sha256(settings.analystPassword()));
+            .text("analyst_password_sha256", sha256(settings.analystPassword()))
+            .text("builder_password_sha256", "0".repeat(64)); // see WorkDatabase
   }
 
   /** Returns the problems that would stop {@link #migrate}, each with its fix. Changes nothing. */
@@ -98,6 +103,11 @@ public final class Migrator {
     }
   }
 
+  /** Returns what {@link #migrate} would apply and drop, and changes nothing. */
+  public MigrationReport dryRun() {
+    return new Migrator(settings, schemas, /* isDryRun= */ true).migrate();
+  }
+
   /** Runs {@link #migrate(Supplier)} for a caller that has no Kafka. */
   public MigrationReport migrate() {
     return migrate(() -> "");
@@ -119,6 +129,10 @@ public final class Migrator {
     MigrationLog pipelineLog = log(schemas.get(0));
     Prerelease prerelease = new Prerelease(client);
     if (recorded.get(0).isEmpty() && pipelineLog.isOfPrerelease()) {
+      if (client.isDryRun()) {
+        throw new MigrationException(
+            "a dry run cannot plan for a database from before 0.1.0, whose tables are all created again; migrate without --dry-run");
+      }
       prerelease.setAside();
     }
     boolean isNew = recorded.get(0).isEmpty() && !prerelease.isSetAside();
@@ -131,13 +145,15 @@ public final class Migrator {
     for (int i = 0; i < schemas.size(); i++) {
       applied.addAll(applyPending(schemas.get(i), recorded.get(i), denied));
     }
-    if (prerelease.isSetAside()) {
+    if (!client.isDryRun() && prerelease.isSetAside()) {
       prerelease.copy(topicId);
     }
     ViewMigrator viewMigrator = new ViewMigrator(client, template, schemas);
     List<String> appliedViews = viewMigrator.apply();
     List<String> droppedViews = viewMigrator.dropObsolete();
-    cluster.afterMigration();
+    if (!client.isDryRun()) {
+      cluster.afterMigration();
+    }
     return new MigrationReport(
         settings.database(), isNew, needsRebuild(), applied, denied, appliedViews, droppedViews);
   }
@@ -152,14 +168,15 @@ public final class Migrator {
       apply(next.get(), new ArrayList<>());
       log.add(next.get());
       applied.add(next.get().fileName());
-      LOG.info("Applied {} to {}", next.get().fileName(), settings.database());
+      client.logApplied(next.get().fileName());
     }
     History.awaitIndexes(client, settings.statementTimeout());
     return applied;
   }
 
   private boolean needsRebuild() {
-    return schemas.get(0).tables().contains(StoredTask.TABLE)
+    return !client.isDryRun()
+        && schemas.get(0).tables().contains(StoredTask.TABLE)
         && client
             .query(StoredTask.RECOVERY.query(), String.class, "reading task_states")
             .contains("UPGRADING");
@@ -182,7 +199,7 @@ public final class Migrator {
         }
         log(schema).add(migration);
         applied.add(migration.fileName());
-        LOG.info("Applied {} to {}", migration.fileName(), settings.database());
+        client.logApplied(migration.fileName());
       }
     }
     return applied;

@@ -2,8 +2,10 @@ package dev.hookline.schema;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.model.ObjectType;
 import dev.hookline.model.ObjectTypes;
+import dev.hookline.schema.objects.ObjectTable;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.testsupport.junit.ServersExtension;
 import java.time.Instant;
@@ -33,6 +35,20 @@ class ObjectRecordsIT {
           "DateTime64(3, 'UTC')",
           List.class,
           "Array(String)");
+
+  @Test
+  void aRowOfEachTableIsFoundByItsKey() {
+    MigratedDatabase database = MigratedDatabase.empty(STACK.clickHouse());
+    for (ObjectTable table : ObjectTable.all(database.writer()).values()) {
+      database.run(
+          "INSERT INTO %s (org, source, event_id) VALUES ('a', 'b', 'c')".formatted(table.name()));
+      List<String> keys = new ArrayList<>();
+      table.readDigests(database.writer(), Sql.of("true"), row -> keys.add(row.key()));
+      List<String> found = new ArrayList<>();
+      table.readDigests(database.writer(), table.hasKeyIn(keys), row -> found.add(row.key()));
+      assertThat(found).as(table.name()).hasSize(1).isEqualTo(keys);
+    }
+  }
 
   @Test
   void eachTableHasTheColumnsOfItsRecord() {

@@ -270,7 +270,7 @@ class ReplicatedIT {
 
   private static List<String> statements() {
     SqlTemplate template = new SqlTemplate().identifier("database", "replicated");
-    for (String user : List.of("job", "writer", "auditor", "analyst")) {
+    for (String user : List.of("job", "writer", "auditor", "analyst", "builder")) {
       template = template.text(user + "_password_sha256", "0".repeat(64));
     }
     return Schema.pipeline().migrations().stream()

@@ -101,8 +101,15 @@ record Binder(References references) {
     if (node instanceof Resolved resolved) {
       return bindResolved(path, type, setting, resolved.text());
     }
-    Object value = node instanceof String text ? references.resolve(path, text).strip() : node;
-    return bindResolved(path, type, setting, value);
+    return bindResolved(path, type, setting, resolve(path, setting, node));
+  }
+
+  private Object resolve(String path, Setting setting, Object node) {
+    if (!(node instanceof String text)) {
+      return node;
+    }
+    String resolved = references.resolve(path, text);
+    return setting.keepsSpaces() ? resolved : resolved.strip();
   }
 
   private Object bindResolved(String path, Type type, Setting setting, Object node) {
@@ -165,7 +172,9 @@ record Binder(References references) {
     }
     List<Object> bound = new ArrayList<>();
     for (Object element : node instanceof List<?> list ? list : List.of()) {
-      bound.add(bind(path + "[" + bound.size() + "]", elementType, REQUIRED, element));
+      String elementPath = path + "[" + bound.size() + "]";
+      Object value = element == null ? NOT_SET : resolve(elementPath, setting, element);
+      bound.add(bindResolved(elementPath, elementType, REQUIRED, value));
     }
     ValueType.validateSize(path, bound.size(), setting);
     return List.copyOf(bound);

@@ -38,6 +38,9 @@ public @interface Setting {
   /** Whether a list of one value may be written without brackets. */
   boolean bracketsOptional() default false;
 
+  /** Whether the spaces around a quoted value, or around a list's values, are a part of it. */
+  boolean keepsSpaces() default false;
+
   /**
    * Whether an empty value turns off the whole optional section, which lets an environment variable
    * disable the section. It applies only to the first record component.

@@ -7,7 +7,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
 /** Reads a text file that holds settings or a single value. */
-final class SettingFile {
+public final class SettingFile {
 
   private static final int MAX_BYTES = 1 << 20;
 
@@ -20,7 +20,7 @@ final class SettingFile {
    *     none
    * @throws SettingException if the file is unreadable, larger than 1 MiB or not UTF-8
    */
-  static String read(String setting, Path file) {
+  public static String read(String setting, Path file) {
     try {
       if (Files.size(file) > MAX_BYTES) {
         throw new SettingException(setting, file + " is larger than 1 MiB; check the path");

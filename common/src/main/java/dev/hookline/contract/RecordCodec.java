@@ -146,7 +146,7 @@ public final class RecordCodec {
   private static String text(String name, byte[] bytes) throws InvalidRecordException {
     String text = new String(bytes, UTF_8);
     // Invalid UTF-8 is decoded to U+FFFD, so encoding it again gives different bytes.
-    if (!Arrays.equals(text.getBytes(UTF_8), bytes)) {
+    if (text.indexOf('\uFFFD') >= 0 && !Arrays.equals(text.getBytes(UTF_8), bytes)) {
       throw new InvalidRecordException(RejectReason.INVALID_HEADER, name + " is not UTF-8");
     }
     return text;

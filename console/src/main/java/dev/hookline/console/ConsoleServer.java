@@ -3,6 +3,7 @@ package dev.hookline.console;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.ClickHouseException;
+import dev.hookline.clients.gateway.RefusalReader;
 import dev.hookline.panels.ApiRequest;
 import dev.hookline.panels.ConfiguredSourceReader;
 import dev.hookline.panels.ParameterException;
@@ -97,6 +98,16 @@ public final class ConsoleServer implements AutoCloseable {
     routes.get(
         "/api/alerts",
         request -> send(request, JSON.writeValueAsBytes(status.alerts(people(request)))));
+    routes.get(
+        "/api/refusals",
+        request -> {
+          ApiRequest call = apiRequest(request);
+          send(
+              request,
+              JSON.writeValueAsBytes(
+                  RefusalReader.find(
+                      config.admin().all(), call.optional("org"), call.required("q"))));
+        });
     routes.before(
         "/api/v1/*", request -> request.queryParamMap().forEach(ConsoleServer::requireOneValue));
     routes.get(

@@ -48,6 +48,15 @@ public class ConsoleBrowser implements AutoCloseable {
       """
           .replace("HTML", HTML);
 
+  private static final String REFUSED =
+      """
+      {"run": "a", "total": 2, "refusals": [
+        {"number": 1, "receivedAt": "2026-03-02T14:05:00Z", "org": "acme", "source": "github", "type": "%s", "id": "refused-1",
+         "status": 401, "reason": "signature-mismatch", "summary": "The signature matches no secret", "signed": false},
+        {"number": 2, "receivedAt": "2026-03-02T14:06:00Z", "org": "", "source": "", "type": "push", "id": "refused-1",
+         "status": 404, "reason": "not-found", "summary": "The URL does not exist", "signed": false}]}"""
+          .formatted(HTML);
+
   private static final String SETTINGS =
       "{\"secrets\": [{\"org\": \"a-new\", \"source\": \"gitlab\"},"
           + " {\"org\": \"waiting\", \"source\": \"custom-stripe\"},"
@@ -74,6 +83,7 @@ public class ConsoleBrowser implements AutoCloseable {
     browser.emulate(1360, "light");
     stub =
         new StubServer()
+            .stub("/refusals", REFUSED)
             .stub("/settings", SETTINGS.formatted(""))
             .stub("/tasks", "[]")
             .stub("/alerts", ALERTS);
@@ -207,6 +217,8 @@ public class ConsoleBrowser implements AutoCloseable {
             stub.base().toString(),
             "worker",
             stub.base().toString(),
+            "sqlEditor",
+            clickHouseUrl,
             "flink",
             "http://127.0.0.1:1",
             "clickhouse",

@@ -99,6 +99,7 @@ class PipelinePageIT {
     browser.click("#latest-events tbody a");
     browser.awaitText("#event-payload", "Only the beginning is shown");
     assertShownAsText("#page", ID, TYPE, "The event has no time", "Conflict");
+    assertThat(browser.texts("#trace-properties dd")).anyMatch(text -> text.matches("20.* UTC"));
     assertShownAsText("#event-payload", HTML, "12345678901234567890");
     assertThat(browser.texts("#event-payload pre").get(0)).hasSizeLessThan(21_000);
     console.assertAccessible();
@@ -109,6 +110,18 @@ class PipelinePageIT {
     assertShownAsText("#page", TYPE);
     browser.click(".items a");
     browser.awaitText("#trace-properties", ID);
+  }
+
+  @Test
+  void theSearchFindsARefusalAlsoBeforeTheFirstEvent() {
+    console.open("org=acme&page=search&q=refused-1");
+    browser.awaitText("#page", "Refused deliveries");
+    assertShownAsText("#page", HTML, "401 The signature matches no secret", "anyone may have");
+    assertThat(browser.texts("#page").get(0)).doesNotContain("Nothing matches");
+
+    console.open("org=waiting&page=search&q=refused-1");
+    browser.awaitText("#page", "at an unknown URL");
+    assertThat(browser.texts(".items .tag")).containsExactly("Refused");
   }
 
   @Test
@@ -133,9 +146,12 @@ class PipelinePageIT {
     assertThat(browser.texts(".not-loaded, #problem:not(:empty)")).isEmpty();
     assertThat(browser.strings("[...document.forms.filters.elements].map(field => field.name)"))
         .containsExactly("org", "range", "from", "to", "more", "period", "tz");
-    assertThat(browser.strings("[...document.links].map(link => link.search)"))
+    assertThat(
+            browser.strings(
+                "[...document.querySelectorAll('a:not(.sql)')].map(link => link.search)"))
         .allMatch(link -> link.matches("\\?page=(pipeline|event)&.*"));
     assertThat(browser.texts("body").get(0)).doesNotContainIgnoringCase("metric");
+    assertThat(browser.texts("[name=q][placeholder*='delivery id']")).hasSize(1);
     aHostileEventIsTextInTheListInTheSearchAndOnItsPage();
   }
 
@@ -144,6 +160,7 @@ class PipelinePageIT {
     console.open("page=pipeline&org=nobody");
     browser.awaitText("#alerts", HTML);
     assertThat(browser.texts("img[src=x]")).isEmpty();
+    assertThat(browser.texts("#alerts").get(0)).contains("Created (UTC)", "14:05:01 UTC");
     assertThat(console.download("#alerts .csv", "hookline-last-alerts.csv"))
         .contains("\"Created (UTC)\"", "\r\n\"'=" + HTML + "\",\"failed\",\"chat\"");
   }
@@ -228,6 +245,15 @@ class PipelinePageIT {
     assertThat(browser.texts("#table-summaries .card:last-child .columns td:first-child"))
         .containsExactly("org", "window_start", "currency", "sold");
     console.assertAccessible();
+    theHeaderListsWhatTheAnalystCanRead();
+  }
+
+  private void theHeaderListsWhatTheAnalystCanRead() {
+    String sql =
+        browser.evaluate("atob(document.querySelector('header .sql').hash.slice(1))").asText();
+    assertThat(query(sql).lines())
+        .contains("v_events", "migrated_own.orders", "migrated_own.sales")
+        .allSatisfy(name -> query("SELECT * FROM " + name + " LIMIT 1"));
   }
 
   private static String query(String sql) {
@@ -258,6 +284,60 @@ class PipelinePageIT {
     browser.type("04", Keys.ENTER);
     browser.awaitText("#days-problem", "The first day is after the last day");
     assertThat(browser.texts("#scope").get(0)).contains(earlier);
+  }
+
+  @Test
+  void aDayThatDoesNotExistLeavesTheRange() {
+    console.open("org=acme&from=2026-10-01&to=2026-10-21");
+    browser.awaitTrue("document.forms.filters.to.value === '2026-10-20'");
+    String before = browser.evaluate("location.search").asText();
+
+    browser.evaluate("document.forms.filters.to.focus()");
+    browser.type("11312026", Keys.ENTER); // passes the 20th and the 3rd of November
+
+    assertThat(browser.evaluate("location.search").asText()).isEqualTo(before);
+    assertThat(browser.texts("#days-problem").get(0)).contains("The last day does not exist");
+    browser.awaitText("#scope", "1 Oct 2026 to 20 Oct 2026");
+  }
+
+  @Test
+  void theLinkOfAnEventHasTheRangeThatWasChosenLast() {
+    console.open("org=acme");
+    browser.awaitText("#latest-events", "evt_old");
+    browser.awaitTrue("document.forms.filters.range.length > 0");
+
+    select("range", "Last 30 days");
+
+    browser.awaitTrue("document.querySelector('#latest-events a').search.includes('from=30d')");
+  }
+
+  @Test
+  void aRefreshKeepsASelectedUrl() {
+    console.open("org=acme");
+    browser.awaitText("#sources", "custom-pay");
+    browser.evaluate(
+        """
+        window.old = document.querySelector('#sources code');
+        old.closest('.scroll').focus();
+        getSelection().selectAllChildren(old);
+        old.closest('tr').lastChild.append('outdated')""");
+
+    browser.awaitTrue("!old.isConnected");
+
+    assertThat(browser.evaluate("String(getSelection())").asText())
+        .endsWith("/webhooks/custom-pay/acme");
+  }
+
+  @Test
+  void aColumnOfTimesNamesItsZoneOnceAndAFileHasUtc() throws IOException {
+    console.open("org=acme&tz=Asia/Tokyo");
+    browser.awaitText("#sources", "custom-pay");
+
+    assertThat(console.download("#sources .csv", "hookline-sources.csv"))
+        .contains("\"Newest (UTC)\"");
+    assertThat(browser.texts("#panel-event-types th")).contains("Newest hour (Asia/Tokyo)");
+    assertThat(console.download("#panel-event-types .csv", "hookline-event-types.csv"))
+        .contains("\"Newest hour (UTC)\"");
   }
 
   @Test

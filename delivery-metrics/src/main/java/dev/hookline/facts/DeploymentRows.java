@@ -151,6 +151,7 @@ final class DeploymentRows {
             deployment.code().sha().isEmpty() ? null : deployment.code().sha(),
             deployment.code().isGuess(),
             deployment.code().isRepositoryGuessed(),
+            deployment.code().isChangeGuessed(),
             status(deployment),
             inRollout(input),
             stability(input.outcome(), input.first()),

@@ -162,7 +162,7 @@ public final class ScopeObjects {
             withoutRepository.all(ServiceAlert.class).toList(), directory, blame::nextRollout)
         .forEach(incident -> candidates.add(incident.candidate()));
     candidates.sort(
-        Comparator.comparing(IncidentCandidate::openedAt)
+        Comparator.comparing(blame::startOf)
             .thenComparing(candidate -> candidate.ids().source())
             .thenComparing(candidate -> candidate.ids().incidentId())
             .thenComparing(candidate -> candidate.ids().issueKey()));

@@ -58,9 +58,14 @@ final class FactComparison {
 
   /**
    * Waits until the worker has processed the audited events, and then compares the stored facts
-   * with recomputed ones.
+   * with recomputed ones. It does not wait if the facts are correct already.
    */
   Result run() throws InterruptedException {
+    Optional<Set<Scope>> differing = compareBeforeWaiting();
+    if (differing.filter(Set::isEmpty).isPresent()) {
+      return unverified(0);
+    }
+    Predicate<Scope> suspects = scope -> differing.map(some -> some.contains(scope)).orElse(true);
     Optional<Result> behind = await(request.writtenAt());
     if (behind.isPresent()) {
       return behind.get();
@@ -69,7 +74,7 @@ final class FactComparison {
     Set<Scope> rewritten = new HashSet<>();
     for (int round = 0; round < ROUNDS; round++) {
       request.progress().accept("computing the facts again");
-      Predicate<Scope> selected = round == 0 ? scope -> true : scopes(mismatches)::contains;
+      Predicate<Scope> selected = round == 0 ? suspects : scopes(mismatches)::contains;
       Map<Scope, String> versionsBefore = versions();
       try {
         mismatches = differences.apply(selected);
@@ -92,6 +97,24 @@ final class FactComparison {
     }
     rewritten.retainAll(scopes(mismatches));
     return result(mismatches, rewritten);
+  }
+
+  /**
+   * Returns the scopes that differ now, or empty if it has not compared them. An idle worker
+   * publishes its progress only every ten seconds, and facts that equal a new computation need no
+   * such confirmation. A worker that is behind is always awaited.
+   */
+  private Optional<Set<Scope>> compareBeforeWaiting() {
+    FactProgress.Reading reading = facts.read();
+    if (reading.includes(request.writtenAt()) || reading.isBehind()) {
+      return Optional.empty();
+    }
+    request.progress().accept("computing the facts again");
+    try {
+      return Optional.of(scopes(differences.apply(_ -> true)));
+    } catch (HooklineException e) {
+      return Optional.empty(); // the comparison after the wait reports the error
+    }
   }
 
   private static Result result(List<Mismatch> mismatches, Set<Scope> rewritten) {

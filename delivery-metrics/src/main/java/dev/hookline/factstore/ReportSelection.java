@@ -49,7 +49,10 @@ final class ReportSelection {
 
   private static final String WITH_HOLDERS =
       """
-      WITH reports AS (%s)
+      WITH reports AS (
+          SELECT * EXCEPT first_at REPLACE (first_at AS at)
+          FROM (SELECT *, argMin(at, assumed_at) OVER (PARTITION BY source, id) AS first_at FROM (%s))
+          ORDER BY version DESC LIMIT 1 BY source, id)
       SELECT reports.* REPLACE (if(reports.repository != '', reports.repository, arrayStringConcat(arraySort(arrayDistinct(
           arrayMap(pair -> concat('%s', pair.2), arrayFilter(pair -> startsWith(pair.1, commit), pairs)))))) AS repository)
       FROM reports LEFT JOIN (SELECT left(hash, 7) AS prefix, groupUniqArray((hash, holder)) AS pairs FROM (%s) GROUP BY prefix) AS holders
@@ -60,7 +63,8 @@ final class ReportSelection {
   /**
    * Wraps a query of deployment reports to fill in {@code repository} where it is empty. The new
    * value lists the repositories that contain the report's commit, each prefixed with {@link
-   * ServiceDirectory#HOLDER}.
+   * ServiceDirectory#HOLDER}. Of the rows with one id, it keeps the newest, with the last time that
+   * any of them has stated, or else the first receipt.
    */
   static Sql withHolders(Sql reports) {
     List<Sql> holders = new ArrayList<>();

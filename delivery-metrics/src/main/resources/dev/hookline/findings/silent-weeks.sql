@@ -4,10 +4,9 @@
 SELECT number AS week FROM numbers({weeks:UInt8})
 WHERE week NOT IN
 (
-    SELECT intDiv(toDate(hour, {tz:String}) - toDate({from:DateTime64(3, 'UTC')}, {tz:String}), 7)
-    FROM events_by_hour
-    WHERE org = {org:String} AND source NOT IN ('jira', 'pagerduty', 'alertmanager') AND NOT startsWith(source, 'custom-')
-        AND hour BETWEEN {from:DateTime64(3, 'UTC')} AND {now:DateTime64(3, 'UTC')}
+    SELECT intDiv(period_start - toDate({from:DateTime64(3, 'UTC')}, {tz:String}), 7)
+    FROM internal_event_counts(org = {org:String}, period = 'week', tz = {tz:String}, `from` = {from:DateTime64(3, 'UTC')}, `to` = {now:DateTime64(3, 'UTC')})
+    WHERE source NOT IN ('jira', 'pagerduty', 'alertmanager') AND NOT startsWith(source, 'custom-')
 )
 AND week NOT IN
 (

@@ -141,6 +141,128 @@ class AlertStoriesTest {
     }
   }
 
+  /** The second deployment is at minute 300. Alerts and pages are written as for {@link #send}. */
+  @ParameterizedTest(name = "{0}")
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          the alert is first       | a shop 1 10                | P1 web 2 20 high                    | 1 0 | 20  | counts, same outage
+          the page is first        | a shop 3 30                | P1 shop 2 20 high                   | 1 0 | 30  | counts, same outage
+          a rollout between them   | a shop 290 320             | P1 shop 305 330 high                | 1 0 | 330 | counts, same outage
+          a page joins two alerts  | a shop 1 10, b shop 15 25  | P1 shop 2 20 high                   | 1 0 | 25  | counts, same outage, same outage
+          one after the other      | a shop 1 10                | P1 shop 11 20 high                  | 2 0 | 20  | counts, counts
+          two pages                | a shop 301 310             | P1 shop 1 9 high, P2 shop 2 20 high | 2 1 | 20  | counts, counts, counts
+          another service          | a db 1 10                  | P1 shop 2 20 high                   | 1 0 | 20  | no deployed service of this name, counts
+          a page of low urgency    | a shop 3 10                | P1 shop 2 20 low                    | 1 0 | 10  | low urgency, counts
+          a page without a resolve | a shop 301 310             | P1 shop 2 - high                    | 1 1 |     | counts, counts
+          it began before any      | a shop -10 10              | P1 shop 2 20 high                   | 0 0 |     | no production deployment before it, same outage
+          """)
+  void anAlertAndAPageThatOverlapAreOneFailure(
+      String name, String alerts, String pages, String counts, Long recovery, String reasons) {
+    deploy(2);
+    send(alerts);
+    page(pages);
+
+    for (CaseRows rows : List.of(story.rows(SHOP), story.rowsByScope(SHOP))) {
+      assertThat(reasons(rows)).as(name).isEqualTo(reasons);
+      assertThat(rows.rollouts())
+          .map(row -> Long.toString(row.stability().incidents()))
+          .containsExactly(counts.split(" ", -1));
+      assertThat(rows.rollouts().get(1).stability().failed()).isEqualTo(counts.endsWith("1"));
+      assertThat(rows.rollouts().get(0).stability().recoverySeconds())
+          .isEqualTo(recovery == null ? null : Long.valueOf(60 * recovery));
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"P1, none, 'corrected: Logs, same outage', 0", "P1, 2, 'counts, same outage', 1"})
+  void aCorrectionOfTheFirstReportAppliesToTheOutage(
+      String incident, String cause, String reasons, int failed) {
+    deploy(2);
+    page("P1 shop 2 20 high");
+    send("a shop 3 10");
+
+    CaseRows rows =
+        story.rowsByScope(
+            "corrections: [{incident: %s, caused_by: %s, why: Logs}]".formatted(incident, cause));
+
+    assertThat(reasons(rows)).isEqualTo(reasons);
+    assertThat(rows.rollouts())
+        .map(row -> row.stability().failed())
+        .containsExactly(false, failed == 1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"290, 1", "315, 2"})
+  void theCorrectedStartDecidesWhichReportIsTheFirst(String start, String cause) {
+    deploy(2);
+    send("a shop 305 320");
+    page(cause.equals("1") ? "P1 shop 310 330 high" : "P1 shop 290 330 high");
+
+    CaseRows rows =
+        story.rowsByScope(
+            "corrections: [{incident: P1, opened_at: '%s', why: Logs}]".formatted(time(start)));
+
+    assertThat(reasons(rows)).isEqualTo("counts, same outage");
+    assertThat(rows.rollouts())
+        .map(row -> row.stability().failed())
+        .containsExactly(cause.equals("1"), cause.equals("2"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1205, 'counts, same outage'", "1805, 'counts, counts'"})
+  void aPageThatIsLeftOpenHidesNoFailureOfARolloutOnALaterDay(int start, String reasons) {
+    for (int number = 2; number <= 8; number++) {
+      deploy(number);
+    }
+    page("P1 shop 2 2000 high");
+    send("a shop %d 1810".formatted(start));
+
+    assertThat(reasons(story.rowsByScope(SHOP))).isEqualTo(reasons);
+  }
+
+  @Test
+  void anExternalAlertDoesNotProlongTheFailureThatItOverlaps() {
+    page("P1 shop 2 20 high");
+    send("a shop 3 200", "\"alertname\": \"CloudDown\"");
+
+    CaseRows rows = story.rowsByScope("incidents: {external: [CloudDown]}");
+
+    assertThat(reasons(rows)).isEqualTo("counts, external");
+    assertThat(rows.rollouts().get(0).stability().recoverySeconds()).isEqualTo(60 * 20);
+  }
+
+  private void page(String pages) {
+    for (String page : pages.split(", ", -1)) {
+      String[] words = page.split(" ", -1);
+      boolean isOpen = words[3].equals("-");
+      String status = isOpen ? "triggered" : "resolved";
+      story.webhook(
+          "pagerduty",
+          "incident." + status,
+          """
+          {"event": {"event_type": "incident.%s", "occurred_at": "%s", "data": {"id": "%s",
+            "type": "incident", "number": 1, "status": "%1$s", "created_at": "%s", "urgency": "%s",
+            "service": {"summary": "%s"}}}}
+          """
+              .formatted(
+                  status,
+                  time(words[isOpen ? 2 : 3]),
+                  words[0],
+                  time(words[2]),
+                  words[4],
+                  words[1]));
+    }
+  }
+
+  private static String reasons(CaseRows rows) {
+    return rows.all(IncidentFact.class).stream()
+        .sorted(Comparator.comparing(IncidentFact::openedAt))
+        .map(row -> row.counted() ? "counts" : row.whyNot())
+        .collect(Collectors.joining(", "));
+  }
+
   private Instant deploy(int number) {
     story.squash(number, "main", "a");
     story.deploy("m" + number);

@@ -30,18 +30,45 @@ class FailureStoriesTest {
     story.push("main", commit("f2", "Scale the cart", "cart/app.yaml"));
     story.push("main", commit("f3", "Deploy " + sha("m2"), "shop/app.yaml"));
     for (String manifests : new String[] {"f1", "f1", "f2", "f3", "f3", "f2"}) {
-      story.webhook(
-          "flux",
-          "ReconciliationSucceeded",
-          """
-          {"involvedObject": {"kind": "Kustomization", "name": "shop"}, "timestamp": "NOW",
-           "reason": "ReconciliationSucceeded", "metadata": {"revision": "main@sha1:%s"}}"""
-              .formatted(sha(manifests)));
+      reconcile(story, "shop", "main@sha1:" + sha(manifests));
     }
 
     assertThat(story.rows(GITOPS).all(DeploymentFact.class))
         .extracting(row -> row.stability().failure())
         .containsExactly(null, "rolled back", null);
+    assertThat(story.rows(GITOPS).all(DeploymentFact.class))
+        .noneMatch(DeploymentFact::isChangeGuessed);
+    assertThat(story.rows("").all(DeploymentFact.class))
+        .hasSize(4)
+        .allMatch(DeploymentFact::isChangeGuessed);
+  }
+
+  @Test
+  void aRevisionThatFluxReportsForSeveralServicesIsAGuess() {
+    Story story = new Story("github");
+    story.squash(1, "main", "a");
+    story.squash(2, "main", "a");
+    reconcile(story, "shop", "main@sha1:" + sha("m1"));
+    reconcile(story, "shop", "main@sha1:" + sha("m2"));
+    reconcile(story, "cart", "main@sha1:" + sha("m2"));
+
+    String monorepo = "services: {shop: {repository: acme/shop}, cart: {repository: acme/shop}}";
+    assertThat(story.rows(monorepo).all(DeploymentFact.class))
+        .extracting("service", "sha", "isChangeGuessed")
+        .containsExactlyInAnyOrder(
+            tuple("shop", sha("m1"), false),
+            tuple("shop", sha("m2"), true),
+            tuple("cart", sha("m2"), true));
+  }
+
+  private static void reconcile(Story story, String kustomization, String revision) {
+    story.webhook(
+        "flux",
+        "ReconciliationSucceeded",
+        """
+        {"involvedObject": {"kind": "Kustomization", "name": "%s"}, "timestamp": "NOW",
+         "reason": "ReconciliationSucceeded", "metadata": {"revision": "%s"}}"""
+            .formatted(kustomization, revision));
   }
 
   @ParameterizedTest

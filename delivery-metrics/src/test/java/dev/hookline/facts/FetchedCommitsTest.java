@@ -37,6 +37,7 @@ class FetchedCommitsTest {
             false,
             false,
             false,
+            false,
             "7",
             false,
             8));

@@ -47,20 +47,24 @@ class GitHubCiTest {
   }
 
   @Test
-  void aRunWithoutKnownJobsKeepsTheProvidersTimes() {
+  void aRunHasNoRunTimeUntilTheStartsOfItsJobsAreKnown() {
     run(1, "completed");
-    assertTimes("null 800 900");
+    assertTimes("null null 900");
     unfinishedJob(1, "queued", 100, 100);
-    assertTimes("null 800 900");
+    assertTimes("null null 900");
+    job(1, 2, "lint", "success", 100, 110, 200);
+    assertTimes("null null 900");
+    job(1, 1, "test", "success", 100, 110, 300);
+    assertTimes("10 190 300");
   }
 
   @Test
-  void aJobWithoutAnEndRunsUntilItsRunEnds() {
+  void aFinishedRunHasNoTimesIfTheEndOfAJobIsLost() {
     run(1, "in_progress");
     unfinishedJob(1, "in_progress", 100, 140);
     assertTimes("40 null null");
     run(1, "completed");
-    assertTimes("40 760 900");
+    assertTimes("null null 900");
   }
 
   @Test

@@ -25,7 +25,7 @@ class GitStoriesTest {
   void eachCommitThatIsNoMergeIsAChangeWhosePartsAreNotKnown() {
     git.commit("a", "Start");
     git.commit("side", "Merge two lists", "a");
-    git.commit("b", "Add search (#12)", "a");
+    git.commit("b", "Add search", "a");
     git.tag("v1.0.0", "b");
     git.commit("m", "Take the side branch", "b", "side");
     git.tag("v1.1.0-rc.1", "m");
@@ -36,13 +36,54 @@ class GitStoriesTest {
         .containsExactly(
             "Start: v1.0.0",
             "Merge two lists: v1.1.0",
-            "Add search (#12): v1.0.0",
+            "Add search: v1.0.0",
             "Later: not deployed yet");
-    ChangeFact squash = rows("").all(ChangeFact.class).get(2);
-    assertThat(squash.leadTime().leadSeconds()).isEqualTo(4200);
-    assertThat(squash.leadTime())
+    ChangeFact change = rows("").all(ChangeFact.class).get(2);
+    assertThat(change.leadTime().leadSeconds()).isEqualTo(4200);
+    assertThat(change.leadTime())
         .extracting("codingSeconds", "pickupSeconds", "reviewSeconds", "deploySeconds")
         .containsOnlyNulls();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "Add search (#12)",
+        "Revert \"Add search (#12)\" (#13)",
+        "Merged PR 12: Add search",
+        "Pull request #12: Add search",
+        "Merged in search (pull request #12)"
+      })
+  void aSquashHasOnlyTheTimeFromItsMerge(String subject) {
+    git.commit("a", subject);
+    git.tag("v1.0.0", "a");
+
+    assertThat(rows("").all(ChangeFact.class))
+        .extracting("leadTime.leadSeconds", "leadTime.deploySeconds", "whyNot")
+        .containsExactly(tuple(null, 3600L, "pull request not seen"));
+  }
+
+  @Test
+  void aCommitThatIsWrittenAtItsMergeIsASquash() {
+    git.commit("a", "Start");
+    git.commit("s", "Add search", "a");
+    git.at(Instant.parse("2026-03-01T01:50:02Z"));
+    git.commit("m", "Merge branch 'search' into 'main'", "a", "s");
+    git.tag("v1.0.0", "m");
+
+    assertThat(links("")).containsExactly("Start: v1.0.0", "Add search: pull request not seen");
+  }
+
+  @Test
+  void theFewOtherCommitsAmongSquashesDoNotDecideTheLeadTime() {
+    git.commit("c0", "Start");
+    for (int i = 1; i <= 30; i++) {
+      git.commit("c" + i, i <= 15 ? "Fix (#%d)".formatted(i) : "Direct " + i, "c" + (i - 1));
+    }
+    git.tag("v1.0.0", "c30");
+
+    assertThat(links(""))
+        .contains("Start: v1.0.0", "Direct 16: pull request not seen", "Direct 30: v1.0.0");
   }
 
   @Test
@@ -141,12 +182,14 @@ class GitStoriesTest {
     git.tag("1.0.1", "h");
     git.tag("2.0.0", "d");
 
+    assertThat(rows("").all(ChangeFact.class).get(3).deployment().deploymentId())
+        .isEqualTo("1.0.1");
     assertThat(links(""))
         .containsExactly(
             "Start: 1.0.1",
             "Feature: 2.0.0",
             "Fix: 1.0.1",
-            "Patch (#3): 1.0.1",
+            "Patch (#3): pull request not seen",
             "Fix: backport",
             "Patch (#3): backport",
             "Hotfix: 1.0.1");

@@ -9,6 +9,7 @@ import dev.hookline.facts.row.DeploymentFact;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -221,6 +222,62 @@ class GraphStoriesTest {
 
     assertThat(links(story.rows("")))
         .containsExactly("Mine in 1 by commit, live", "#1 in 1 by time, live");
+  }
+
+  /** The push looks the same whether it has added to the merge or replaced it. */
+  @ParameterizedTest
+  @CsvSource({"false, time, 1", "true, commit, 2", ", commit, 2"})
+  void onGitLabADirectPushToAnUnprotectedBranchMayBeForced(
+      @Nullable Boolean isProtected, String method, int certainlyLive) {
+    Story story = new Story("gitlab");
+    story.squash(1, "main", "a");
+    story.push("main", commit("mine", "Mine"));
+    if (isProtected != null) {
+      story.amend(Map.of("ref_protected", isProtected));
+    }
+    story.deploy("mine");
+
+    assertThat(links(story.rows("")))
+        .containsExactly("Mine in 1 by commit, live", "#1 in 1 by " + method + ", live");
+    assertThat(story.rows("").all(ChangeFact.class))
+        .filteredOn(row -> row.liveness().isCertainlyLive())
+        .hasSize(certainlyLive);
+
+    story.push("main", imported("mine", "root"));
+    assertThat(links(story.rows(""))).contains("#1 not deployed yet");
+  }
+
+  @Test
+  void onGitLabAPushWithoutCommitsMayBeForcedEvenIfItEndsAtAMerge() {
+    Story story = new Story("gitlab");
+    story.squash(1, "main", "a");
+    story.squash(2, "main", "a");
+    story.loseLastWebhook();
+    story.webhook(
+        "gitlab",
+        "push",
+        """
+        {"ref": "refs/heads/main", "before": "%s", "after": "%s", "commits": [],
+         "project": {"id": 1, "path_with_namespace": "acme/shop", "default_branch": "main"}}"""
+            .formatted(Story.sha("m2"), Story.sha("m1")));
+    story.deploy("m1");
+
+    assertThat(links(story.rows(""))).noneMatch(link -> link.startsWith("#2 in 1 by commit"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"Typo, time", "Add, time", "Change 1, time", "Bump, commit"})
+  void onGitLabAPushThatRepeatsASubjectSinceTheLastMergeMayBeForced(String subject, String method) {
+    Story story = new Story("gitlab");
+    story.push("main", commit("bump", "Bump"));
+    story.squash(1, "main", "a");
+    story.push("main", commit("add", "Add"));
+    story.push("main", commit("typo", "Typo"));
+    story.push("main", commit("again", subject));
+    story.amend(Map.of("ref_protected", true));
+    story.deploy("again");
+
+    assertThat(links(story.rows(""))).contains("#1 in 1 by " + method + ", live");
   }
 
   @ParameterizedTest

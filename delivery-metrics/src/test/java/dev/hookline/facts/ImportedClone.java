@@ -99,6 +99,7 @@ final class ImportedClone {
             false,
             false,
             false,
+            false,
             "",
             false,
             0));

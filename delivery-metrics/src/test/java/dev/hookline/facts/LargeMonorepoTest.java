@@ -133,6 +133,7 @@ class LargeMonorepoTest {
             before.isEmpty(),
             false,
             false,
+            false,
             "7",
             false,
             1));

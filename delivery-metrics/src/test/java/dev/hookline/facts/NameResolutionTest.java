@@ -148,7 +148,17 @@ class NameResolutionTest {
   private static DeploymentReport deployed(String service, String repository, int second) {
     Instant at = NOON.plusSeconds(second);
     return new DeploymentReport(
-        origin("api", 1), service, service, repository, "", "production", "success", at, "", "");
+        origin("api", 1),
+        service,
+        service,
+        repository,
+        "",
+        "production",
+        "success",
+        at,
+        "",
+        "",
+        Instant.EPOCH);
   }
 
   private static Repository repository(long id, String name, long version) {

@@ -153,7 +153,17 @@ final class RandomOrganisation {
     String repository = random.nextBoolean() ? "" : pick(REPOSITORIES);
     String status = random.nextInt(5) == 0 ? "void" : "success";
     return new DeploymentReport(
-        from("api"), "d" + id, pick(SERVICES), repository, "", "production", status, at, "", "");
+        from("api"),
+        "d" + id,
+        pick(SERVICES),
+        repository,
+        "",
+        "production",
+        status,
+        at,
+        "",
+        "",
+        Instant.EPOCH);
   }
 
   private ServiceAlert alert(int id, Instant at) {
@@ -241,6 +251,7 @@ final class RandomOrganisation {
                 at,
                 "f".repeat(40),
                 sha,
+                false,
                 false,
                 false,
                 false,

@@ -111,6 +111,7 @@ class ScopeRouterTest {
                     false,
                     false,
                     false,
+                    false,
                     "1",
                     false,
                     1),

@@ -150,7 +150,17 @@ class ScopesTest {
   private static DeploymentReport deployed(
       String id, String service, String repository, String status) {
     return new DeploymentReport(
-        from("api"), id, service, repository, "", "production", status, NOON, "", "");
+        from("api"),
+        id,
+        service,
+        repository,
+        "",
+        "production",
+        status,
+        NOON,
+        "",
+        "",
+        Instant.EPOCH);
   }
 
   private static IncidentReport incident(String service, int hoursLater) {

@@ -296,7 +296,8 @@ final class Story {
     String id = Integer.toString(++deployments);
     Origin origin = new Origin(TestObjects.ORG, "api", id, 1);
     objects.add(
-        new DeploymentReport(origin, id, service, named, hash, "production", status, now, "", ""));
+        new DeploymentReport(
+            origin, id, service, named, hash, "production", status, now, "", "", Instant.EPOCH));
   }
 
   /** Adds objects that do not come from webhooks, such as those of an imported clone. */

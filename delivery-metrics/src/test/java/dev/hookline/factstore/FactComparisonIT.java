@@ -68,6 +68,7 @@ class FactComparisonIT {
 
   @Test
   void eventsThatArriveAfterEachUpdateAreNoFinding() throws Exception {
+    deploy();
     AuditCheck.Result result =
         compare(
             () -> {
@@ -81,13 +82,41 @@ class FactComparisonIT {
   }
 
   @Test
+  void correctFactsNeedNoWaitForAnIdleWorker() throws Exception {
+    AtomicInteger polls = new AtomicInteger();
+
+    AuditCheck.Result result = compare(polls::incrementAndGet);
+
+    assertThat(result).isEqualTo(FactComparison.unverified(0));
+    assertThat(polls).hasValue(0);
+  }
+
+  @Test
+  void factsThatLackAnEventAreComparedAgainAfterTheWait() throws Exception {
+    deploy();
+
+    assertThat(compare(FactComparisonIT::onlyReportProgress).differing().value()).isPositive();
+    assertThat(compare(() -> FactStore.updateAll(writer))).isEqualTo(FactComparison.unverified(0));
+  }
+
+  @Test
+  void aWorkerThatIsBehindIsAwaitedEvenIfTheFactsAreCorrect() throws Exception {
+    run("TRUNCATE TABLE fact_progress");
+    run("INSERT INTO fact_progress (current_at) SELECT now64(3) - INTERVAL 1 MINUTE");
+
+    assertThat(compare(() -> {}).unsettled()).isPresent();
+  }
+
+  @Test
   void withoutAWorkerItDoesNotSettle() throws Exception {
+    deploy();
     assertThat(compare(() -> {}).unsettled().orElseThrow())
         .contains("waiting for the facts, which are ", " s behind", FactProgress.ADVICE);
   }
 
   @Test
   void allWaitsShareOneDeadline() throws Exception {
+    deploy();
     // Each of the three waits takes 3 s, which on its own would be within the timeout.
     AtomicInteger polls = new AtomicInteger();
     AuditCheck.Result result =

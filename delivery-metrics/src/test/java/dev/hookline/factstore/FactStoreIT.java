@@ -41,7 +41,10 @@ class FactStoreIT extends FactStoreFixture {
                 "SELECT name FROM system.tables WHERE database = currentDatabase()"
                     + " AND engine_full LIKE '%enable_block_number_column = 1%'"))
         .containsAll(ObjectTypes.all().stream().map(type -> type.table()).toList());
-    assertThat(InputTable.ALL).hasSameSizeAs(ObjectTypes.all());
+    assertThat(ObjectTypes.all().stream().map(type -> type.table()))
+        .filteredOn(table -> InputTable.ALL.stream().noneMatch(input -> input.name().equals(table)))
+        .as("only the views of objects read it")
+        .containsExactly("part_changes");
   }
 
   @Test
@@ -416,7 +419,8 @@ class FactStoreIT extends FactStoreFixture {
     Instant at = TIME.plusSeconds(second);
     Origin origin = new Origin("acme", "flux", "e" + ++version, version);
     String id = FluxReportIds.id("0123456789ab", at);
-    return new DeploymentReport(origin, id, "cart", "", commit, "prod", "success", at, "", "");
+    return new DeploymentReport(
+        origin, id, "cart", "", commit, "prod", "success", at, "", "", Instant.EPOCH);
   }
 
   private Origin apiOrigin() {
@@ -425,6 +429,6 @@ class FactStoreIT extends FactStoreFixture {
 
   private DeploymentReport report(String status) {
     return new DeploymentReport(
-        apiOrigin(), "d1", "billing", "", "", "production", status, TIME, "", "");
+        apiOrigin(), "d1", "billing", "", "", "production", status, TIME, "", "", Instant.EPOCH);
   }
 }

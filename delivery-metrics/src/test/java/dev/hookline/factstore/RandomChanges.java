@@ -247,7 +247,8 @@ final class RandomChanges {
         pick("success", "success", "void"),
         time(),
         "",
-        "");
+        "",
+        Instant.EPOCH);
   }
 
   private ModelObject incident() {

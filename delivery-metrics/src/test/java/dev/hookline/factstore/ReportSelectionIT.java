@@ -8,6 +8,7 @@ import dev.hookline.model.DeploymentReport;
 import dev.hookline.model.Origin;
 import dev.hookline.model.Push;
 import dev.hookline.model.Repository;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -77,11 +78,12 @@ class ReportSelectionIT extends FactStoreFixture {
   private DeploymentReport report(String id, String service, String commit) {
     Origin api = new Origin("acme", "api", "e" + ++version, version);
     return new DeploymentReport(
-        api, id, service, "", commit, "production", "success", TIME, "", "");
+        api, id, service, "", commit, "production", "success", TIME, "", "", Instant.EPOCH);
   }
 
   private static Push push(Origin origin, long repoId, String sha) {
     return new Push(
-        origin, repoId, "main", false, true, TIME, "", sha, true, false, false, "", false, 0);
+        origin, repoId, "main", false, true, TIME, "", sha, true, false, false, false, "", false,
+        0);
   }
 }

@@ -31,8 +31,14 @@ public final class RocksDbLimits implements RocksDBOptionsFactory {
    */
   private static final int MAX_LEVEL_0_FILES = 500;
 
-  /** With fewer sorted runs a lookup checks fewer filters, but each key is rewritten more often. */
+  /**
+   * With fewer sorted runs a lookup checks fewer filters, but each key is rewritten more often:
+   * with 8, over twice as often after two days of checkpoints.
+   */
   private static final int SORTED_RUNS = 16;
+
+  /** The share of a write buffer for a Bloom filter, which spares a new key the search in it. */
+  private static final double WRITE_BUFFER_FILTER_RATIO = 0.02;
 
   /**
    * The whole state is compacted once it has grown by this much, which frees the space of expired
@@ -56,6 +62,8 @@ public final class RocksDbLimits implements RocksDBOptionsFactory {
     handlesToClose.add(tiers);
     return options
         .setCompactionOptionsUniversal(tiers)
+        .setMemtableWholeKeyFiltering(true)
+        .setMemtablePrefixBloomSizeRatio(WRITE_BUFFER_FILTER_RATIO)
         .setLevel0FileNumCompactionTrigger(SORTED_RUNS)
         .setLevel0SlowdownWritesTrigger(MAX_LEVEL_0_FILES)
         .setLevel0StopWritesTrigger(2 * MAX_LEVEL_0_FILES);

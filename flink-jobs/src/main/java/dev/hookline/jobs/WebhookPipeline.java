@@ -55,7 +55,7 @@ public final class WebhookPipeline {
   /** The number of key groups. A checkpoint cannot be restored with a different number. */
   private static final int MAX_PARALLELISM = 128;
 
-  private static final OutputTag<Reject> REJECTS =
+  static final OutputTag<Reject> REJECTS =
       new OutputTag<>("rejects", TypeInformation.of(Reject.class));
 
   private WebhookPipeline() {}

@@ -1,6 +1,5 @@
 package dev.hookline.gateway;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.hookline.config.ConnectionStore;
 import dev.hookline.config.HostCheck;
 import dev.hookline.config.Periodic;
@@ -149,12 +148,14 @@ public final class Gateway implements AutoCloseable {
         new HostCheck(config.allowedHosts()),
         readinessError,
         metrics::scrape,
-        javalin ->
-            javalin.routes.get("/settings", request -> request.json(describe(settings, metrics))));
-  }
-
-  private static JsonNode describe(SettingsReloader settings, GatewayMetrics metrics) {
-    return settings.describe().setAll(metrics.describeFaults());
+        javalin -> {
+          javalin.routes.get("/settings", request -> request.json(settings.describe()));
+          javalin.routes.get(
+              "/refusals",
+              request ->
+                  request.json(
+                      metrics.refusalLog.read(String.valueOf(request.queryParam("after")))));
+        });
   }
 
   static void warnOfPublicSecrets(GatewayConfig config) {

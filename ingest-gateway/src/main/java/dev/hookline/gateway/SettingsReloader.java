@@ -7,7 +7,6 @@ import dev.hookline.config.HashKeyStore;
 import dev.hookline.config.Periodic;
 import dev.hookline.config.SettingException;
 import dev.hookline.gateway.authenticate.OrganisationRegistry;
-import dev.hookline.gateway.metrics.Availability;
 import dev.hookline.gateway.metrics.GatewayMetrics;
 import java.net.InetSocketAddress;
 import java.time.Clock;
@@ -44,7 +43,7 @@ final class SettingsReloader implements AutoCloseable {
   private final Optional<ConnectionStore> connections;
   private final OrganisationRegistry organisations;
   private final Clock clock;
-  private final Availability availability;
+  private final GatewayMetrics metrics;
   private final Instant startedAt;
   private LoadResult previous;
   private LoadResult handled;
@@ -65,7 +64,7 @@ final class SettingsReloader implements AutoCloseable {
     this.connections = connections;
     this.organisations = organisations;
     this.clock = clock;
-    this.availability = metrics.availability;
+    this.metrics = metrics;
     startedAt = now();
     previous = new LoadResult(initialConfig, null);
     handled = previous;
@@ -177,8 +176,9 @@ final class SettingsReloader implements AutoCloseable {
         json.put("hash_key_error", e.getMessage());
       }
     }
-    availability.describe(json, clock.instant());
-    json.set("refusals", organisations.describeRefusals());
+    metrics.availability.describe(json, clock.instant());
+    json.setAll(metrics.describeFaults());
+    json.set("refusals", metrics.refusals.describe());
     json.set("offered_secrets", organisations.describeOfferedSecrets(clock.instant()));
     return json.set("secrets", organisations.describeSecrets(clock.instant()));
   }

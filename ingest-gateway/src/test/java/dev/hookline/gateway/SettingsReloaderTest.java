@@ -171,7 +171,7 @@ class SettingsReloaderTest {
 
   @Test
   void theAdminPortRefusesForeignHostsAndOrigins() throws IOException {
-    for (String path : List.of("/settings", "/metrics", "/livez", "/readyz")) {
+    for (String path : List.of("/settings", "/refusals", "/metrics", "/livez", "/readyz")) {
       assertThat(RawHttp.get(adminPort, path, "Host: admin.example.org")).startsWith("200");
       assertThat(RawHttp.get(adminPort, path, "Host: evil.test")).startsWith("403");
       assertThat(RawHttp.get(adminPort, path, "Host: gateway", "Origin: http://evil.test"))

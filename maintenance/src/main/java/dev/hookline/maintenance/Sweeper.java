@@ -107,7 +107,10 @@ public final class Sweeper implements AutoCloseable {
     return log.restoreFromBackups();
   }
 
-  /** Sweeps all rows. Use it after a new erasure, and after a restore. */
+  /**
+   * Sweeps all rows that may have changed in any way. Use it after a new erasure, and after a
+   * restore.
+   */
   public Map<String, Long> sweep(Consumer<String> progress) {
     return run(List.of(deletionStep, erasureStep), Scope.ALL_ROWS, progress);
   }
@@ -134,7 +137,8 @@ public final class Sweeper implements AutoCloseable {
   }
 
   private boolean hasChanged(FeedPosition position) {
-    if (position.hasChanged(sweptUntil, SweptTables.RECORDS)
+    if (isUnfinished()
+        || position.hasChanged(sweptUntil, SweptTables.RECORDS)
         || !applied.containsAll(log.idsInDirectory())) {
       return true;
     }
@@ -194,7 +198,11 @@ public final class Sweeper implements AutoCloseable {
       journal.recomputeIfDue();
     }
     hadRefreshes = journal.hasEntries();
-    SweepState.finish(writer, log, applied);
+    if (isUnfinished()) {
+      SweepState.fail(writer);
+    } else {
+      SweepState.finish(writer, log, applied);
+    }
     return sweep.changedRows();
   }
 
@@ -207,6 +215,11 @@ public final class Sweeper implements AutoCloseable {
       error.addSuppressed(e);
     }
     throw error;
+  }
+
+  /** Returns whether an erased string remains in the work database. The warnings say where. */
+  public boolean isUnfinished() {
+    return erasureStep.isUnfinished();
   }
 
   /** Returns what the last sweep could not do, and which of the users' tables it emptied. */

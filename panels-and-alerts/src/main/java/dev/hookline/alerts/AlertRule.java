@@ -1,8 +1,10 @@
 package dev.hookline.alerts;
 
 import dev.hookline.config.Durations;
+import dev.hookline.config.Setting;
 import dev.hookline.contract.EventIdentity;
 import java.io.IOException;
+import java.lang.reflect.RecordComponent;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -12,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A parsed alert rule. Its file has a header of {@code -- key: value} lines, followed by one
@@ -26,8 +29,22 @@ public final class AlertRule {
 
   private static final int MAX_FILE_BYTES = 64 * 1024;
   private static final Pattern FIELD = Pattern.compile("\\s*--\\s*([a-z]+):(.*)");
+
+  /**
+   * The keys of a header, of which the first four are required. Its JSON Schema comes from this.
+   */
+  public record Header(
+      String rule,
+      String to,
+      String expire,
+      String text,
+      @Setting("false") boolean complete,
+      Optional<String> org,
+      @Setting("true") boolean backfill,
+      Optional<String> off) {}
+
   private static final List<String> KEYS =
-      List.of("rule", "to", "expire", "text", "complete", "org", "backfill", "off");
+      Stream.of(Header.class.getRecordComponents()).map(RecordComponent::getName).toList();
   private static final List<String> REQUIRED = KEYS.subList(0, 4);
 
   private final Path file;

@@ -91,10 +91,11 @@ public record ResultTable(
       types.put(name, column.path("type").asText());
       if (people.shows(name) && !name.equals(ALL_ROWS) && !name.equals(WHY_NOT_LISTED)) {
         boolean isNumber = types.get(name).matches("(Nullable\\()?(U?Int|Float|Decimal).*");
+        String zone = types.get(name).contains("DateTime") ? " (" + range.zone() + ")" : "";
         columns.add(
             new Column(
                 name,
-                name.equals("period_start") ? range.period().toString() : label(name),
+                name.equals("period_start") ? range.period().toString() : label(name) + zone,
                 isNumber ? ColumnUnit.ofColumn(name) : null));
       }
     }

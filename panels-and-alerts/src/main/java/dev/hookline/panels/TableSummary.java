@@ -31,6 +31,6 @@ public record TableSummary(
   /** The view with a typed table's current state: what it holds, and a query of it. */
   public record CurrentState(String about, String query) {}
 
-  /** A column, with the number of rows in which it is NULL or, for an array, has no value. */
+  /** A column, with the number of rows in which it is NULL or an array of only NULLs. */
   public record ColumnSummary(String name, String type, long nulls, boolean isAlwaysNull) {}
 }

@@ -10,6 +10,7 @@ import dev.hookline.panels.TableSummary.CurrentState;
 import dev.hookline.tables.typed.TypedColumn;
 import dev.hookline.tables.typed.TypedTable;
 import dev.hookline.tables.typed.TypedTables;
+import dev.hookline.tables.typed.TypedViewInstaller;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -75,6 +76,7 @@ public final class TableSummaryReader {
    */
   public List<TableSummary> read(String org, Set<String> sources, PeopleVisibility people) {
     List<TableSummary> summaries = new ArrayList<>();
+    List<String> shown = TypedViewInstaller.shown(clickhouse);
     for (TypedTable table : TypedTables.list(clickhouse)) {
       ResultRow counts =
           count(
@@ -86,7 +88,7 @@ public final class TableSummaryReader {
       if (!counts.exists()
           || counts.number("rows") > 0
           || !Collections.disjoint(sources, table.sources())) {
-        summaries.add(typed(table, org, counts));
+        summaries.add(shown.contains(table.name()) ? typed(table, org, counts) : hidden(table));
         summaries.addAll(new RollupChartReader(clickhouse, org, people).read(table));
       }
     }
@@ -109,7 +111,8 @@ public final class TableSummaryReader {
             column ->
                 "countIf(${has_state} AND "
                     + (column.array()
-                        ? column.valueCount() + " = 0)"
+                        ? "notEmpty(%s) AND %s = 0)"
+                            .formatted(column.storedName(), column.valueCount())
                         : column.storedName() + ".null)"))
         .collect(Collectors.joining(", "));
   }
@@ -141,6 +144,14 @@ public final class TableSummaryReader {
         columns(names, types, counts.texts("nulls"), counts.number("states")),
         null,
         table.hasKey() ? currentState(name + TypedTable.CURRENT, table, org) : null);
+  }
+
+  private TableSummary hidden(TypedTable table) {
+    String warning =
+        "It has no file, so it is hidden, but still filled. To query it, put %s.yaml back and run “hookline migrate”."
+            .formatted(table.name());
+    return new TableSummary(
+        ownDatabase() + "." + table.name(), "Typed table.", warning, "", List.of());
   }
 
   private static CurrentState currentState(String view, TypedTable table, String org) {

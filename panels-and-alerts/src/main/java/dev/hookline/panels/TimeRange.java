@@ -26,6 +26,8 @@ public record TimeRange(Instant from, Instant to, PeriodUnit period, ZoneId zone
 
   private static final DateTimeFormatter DAY =
       DateTimeFormatter.ofPattern("d MMM yyyy", Locale.ROOT);
+  private static final DateTimeFormatter MINUTE =
+      DateTimeFormatter.ofPattern("d MMM yyyy HH:mm", Locale.ROOT);
 
   private static final Duration DEFAULT_SPAN = Duration.ofDays(90);
   private static final Instant MIN_TIME = Instant.parse("2000-01-01T00:00:00Z");
@@ -163,18 +165,23 @@ public record TimeRange(Instant from, Instant to, PeriodUnit period, ZoneId zone
         .bind("tz", zone.getId());
   }
 
-  /** Returns the days and the zone, such as {@code 22 Dec 2025 to 20 Mar 2026 (UTC)}. */
+  /**
+   * Returns the days and the zone, such as {@code 22 Dec 2025 to 20 Mar 2026 (UTC)}. If the range
+   * has only a part of its first day, the time at which it starts follows that day.
+   */
   @Override
   public String toString() {
-    return "%s (%s)".formatted(days(from, to), zone);
+    boolean isWholeDay =
+        LocalDate.ofInstant(from, zone).atStartOfDay(zone).toInstant().equals(from);
+    return "%s (%s)".formatted(days(isWholeDay ? DAY : MINUTE, from, to), zone);
   }
 
   /** Returns the days of the previous range, such as {@code 1 Feb 2026 to 28 Feb 2026}. */
   public String previousDays() {
-    return days(previousFrom(), from);
+    return days(DAY, previousFrom(), from);
   }
 
-  private String days(Instant start, Instant end) {
-    return DAY.format(start.atZone(zone)) + " to " + DAY.format(end.minusMillis(1).atZone(zone));
+  private String days(DateTimeFormatter first, Instant start, Instant end) {
+    return first.format(start.atZone(zone)) + " to " + DAY.format(end.minusMillis(1).atZone(zone));
   }
 }

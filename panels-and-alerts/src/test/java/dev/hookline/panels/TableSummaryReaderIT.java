@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
+import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -106,6 +107,36 @@ class TableSummaryReaderIT {
         .filteredOn(summary -> !summary.query().isEmpty())
         .extracting(summary -> database.analyst().text(summary.query(), "TSV").lines().count())
         .containsExactly(3L, 2L, 1L, 2L);
+  }
+
+  @Test
+  void anEmptyArrayIsNoNullAndAHiddenTableHasNoQuery(@TempDir Path folder) throws IOException {
+    MigratedDatabase shop = MigratedDatabase.empty(SERVERS.clickHouse(), "shop");
+    shop.writer()
+        .text(
+            """
+            INSERT INTO normalized_events (org, source, event_id, payload)
+            SELECT 'acme', 'custom-pay', c1, c1 FROM values('{"ids": []}', '{"ids": [1]}', '{"ids": [null]}')""",
+            "TSV");
+    Path file = folder.resolve("carts.yaml");
+    Files.writeString(
+        file,
+        "{source: custom-pay, key: [id], columns: {id: {path: id, type: Int64}, ids: {path: ids.*, type: Int64}}}");
+    UserTableMigrator tables = new UserTableMigrator(shop.writer(), line -> {});
+    TableSummaryReader reader = new TableSummaryReader(shop.writer());
+    tables.apply(folder, "");
+    TableSummary shown = reader.read("acme", Set.of(), PeopleVisibility.HIDDEN).getFirst();
+    Files.move(file, folder.resolve("renamed.yaml"));
+    tables.apply(folder, "");
+    TableSummary hidden = reader.read("acme", Set.of(), PeopleVisibility.HIDDEN).getFirst();
+
+    SoftAssertions.assertSoftly(
+        softly -> {
+          softly.assertThat(shown.columns().getLast().nulls()).isEqualTo(1);
+          softly.assertThat(hidden.query()).isEmpty();
+          softly.assertThat(hidden.current()).isNull();
+          softly.assertThat(hidden.warning()).contains("hidden", "carts.yaml");
+        });
   }
 
   @Test

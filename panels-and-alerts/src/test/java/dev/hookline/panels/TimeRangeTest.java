@@ -28,6 +28,15 @@ class TimeRangeTest {
 
   @ParameterizedTest
   @CsvSource({
+    "from=2026-05-13 tz=Asia/Kolkata, 13 May 2026 to 20 May 2026 (Asia/Kolkata)",
+    "from=7d tz=Asia/Kolkata, 13 May 2026 17:30 to 20 May 2026 (Asia/Kolkata)"
+  })
+  void aRangeThatStartsWithinADayNamesTheTime(String given, String text) {
+    assertThat(parse(given)).hasToString(text);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
     "from=1970-01-01, from must be in the years 2000 to 2099",
     "to=9999-01-01, to must be in the years 2000 to 2099",
     "from=99999999999999999999d, from must be a day",

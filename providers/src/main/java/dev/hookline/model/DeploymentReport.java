@@ -15,6 +15,8 @@ import java.time.Instant;
  * @param at when the deployment ended; the time of receipt if not reported
  * @param deployedVersion the report's {@code version}, such as 1.4.2; may be empty
  * @param url its page; may be empty
+ * @param assumedAt the receipt of a report without a time, and otherwise the epoch. It is in the
+ *     sorting key, so that a correction does not replace the row with the deployment's time.
  */
 public record DeploymentReport(
     Origin origin,
@@ -26,7 +28,8 @@ public record DeploymentReport(
     String status,
     Instant at,
     String deployedVersion,
-    String url)
+    String url,
+    Instant assumedAt)
     implements ModelObject {
   public DeploymentReport {
     id = Limits.id(id);

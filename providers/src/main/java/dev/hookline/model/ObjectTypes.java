@@ -28,6 +28,7 @@ public final class ObjectTypes {
           new ObjectType(WorkflowTransition.class, "workflow_transitions"),
           new ObjectType(Issue.class, "issues"),
           new ObjectType(IssueTransition.class, "issue_transitions"),
+          new ObjectType(PartChange.class, "part_changes"),
           new ObjectType(Incident.class, "service_incidents"),
           new ObjectType(DeploymentReport.class, "deployment_reports"),
           new ObjectType(IncidentReport.class, "incident_reports"),

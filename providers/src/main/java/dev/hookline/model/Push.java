@@ -14,6 +14,7 @@ import java.time.Instant;
  * @param created whether the push created the ref
  * @param deleted whether the push deleted the ref
  * @param forced whether the provider reports a force push
+ * @param unprotected whether the provider reports that the ref is not protected
  * @param pusherId account that pushed
  * @param pusherIsBot whether the provider calls that account a bot
  * @param commitCount number of pushed commits; exceeds the stored commits if the list was truncated
@@ -30,6 +31,7 @@ public record Push(
     boolean created,
     boolean deleted,
     boolean forced,
+    boolean unprotected,
     String pusherId,
     boolean pusherIsBot,
     long commitCount)

@@ -11,6 +11,8 @@ import java.time.Instant;
  * @param sha released commit; empty if the event names only the tag
  * @param publishedAt when it was published, or promoted from a pre-release
  * @param url its page
+ * @param isFirstEdit whether this is an extra row for the first edit at Gitea that shows a full
+ *     release, and so may have published it at {@code publishedAt}
  */
 public record Release(
     Origin origin,
@@ -22,7 +24,8 @@ public record Release(
     boolean isPrerelease,
     Instant createdAt,
     Instant publishedAt,
-    String url)
+    String url,
+    boolean isFirstEdit)
     implements RepositoryObject {
   public Release {
     tag = Limits.id(tag);

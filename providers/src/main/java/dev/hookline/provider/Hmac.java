@@ -2,7 +2,9 @@ package dev.hookline.provider;
 
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
@@ -10,6 +12,9 @@ import javax.crypto.spec.SecretKeySpec;
 public final class Hmac {
 
   private static final String ALGORITHM = "HmacSHA256";
+
+  /** Each thread's instances by algorithm, because a new one searches the security providers. */
+  private static final ThreadLocal<Map<String, Mac>> MACS = ThreadLocal.withInitial(HashMap::new);
 
   private Hmac() {}
 
@@ -21,7 +26,11 @@ public final class Hmac {
   /** Signs with {@code HmacSHA256} or {@code HmacSHA1}. */
   public static byte[] sign(String algorithm, byte[] key, byte[]... message) {
     try {
-      Mac mac = Mac.getInstance(algorithm);
+      Mac mac = MACS.get().get(algorithm);
+      if (mac == null) {
+        mac = Mac.getInstance(algorithm);
+        MACS.get().put(algorithm, mac);
+      }
       mac.init(new SecretKeySpec(key, algorithm));
       for (byte[] part : message) {
         mac.update(part);

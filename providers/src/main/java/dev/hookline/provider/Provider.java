@@ -126,6 +126,20 @@ public interface Provider {
     return Optional.empty();
   }
 
+  /**
+   * Returns the id that a request states, even if the request is invalid, to list it as refused.
+   *
+   * @param fields the {@link #gatewayFields}; empty if the body was not read
+   */
+  default Optional<String> statedId(RequestHeaders headers, Fields fields) {
+    return headers.deliveryId();
+  }
+
+  /** Like {@link #statedId}, for the event type. */
+  default Optional<String> statedType(RequestHeaders headers, Fields fields) {
+    return eventTypeField().map(path -> fields.value(path).text()).or(headers::eventType);
+  }
+
   /** Returns the redaction to apply to each payload, or empty if payloads are stored unchanged. */
   default Optional<Redaction> redaction() {
     return Optional.empty();

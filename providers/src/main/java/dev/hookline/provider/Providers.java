@@ -25,7 +25,7 @@ public final class Providers {
    * The version of what the providers read from a payload. Raise it in a release whose objects
    * differ from those of the previous one, so that the upgrade rebuilds the stored objects.
    */
-  public static final int VERSION = 2;
+  public static final int VERSION = 3;
 
   /** The global parameter in which the job reports its {@link #VERSION}. */
   public static final String VERSION_PARAMETER = "providers-version";

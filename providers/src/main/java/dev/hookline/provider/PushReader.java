@@ -29,7 +29,7 @@ public final class PushReader {
 
   /** The payload paths to read for a push, apart from the {@code commits} array. */
   public static final List<String> PATHS =
-      List.of("ref", "before", "after", "created", "deleted", "forced", UNDATED);
+      List.of("ref", "before", "after", "created", "deleted", "forced", "ref_protected", UNDATED);
 
   private static final String COMMITS = "commits";
   private static final List<String> COMMIT_PATHS =
@@ -96,6 +96,7 @@ public final class PushReader {
             fields.isTrue("created") || isZero(beforeSha),
             fields.isTrue("deleted") || isZero(afterSha),
             fields.isTrue("forced"),
+            /* unprotected= */ fields.kind("ref_protected") == JsonValue.Kind.FALSE,
             pusher.id(),
             /* pusherIsBot= */ pusher.kind() == ActorKind.BOT,
             Math.max(details.commitCount(), fields.count(COMMITS)));

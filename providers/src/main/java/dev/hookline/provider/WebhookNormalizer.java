@@ -100,7 +100,10 @@ public final class WebhookNormalizer implements Normalizer {
       return customTime(record);
     }
     try {
-      byte[] stored = Payload.of(record.body(), body.json(), record.contentType()).json();
+      byte[] stored =
+          body.isClean()
+              ? body.json()
+              : Payload.of(record.body(), body.json(), record.contentType()).json();
       Fields fields =
           body.isDecodable() && Arrays.equals(body.json(), stored)
               ? body.fields()

@@ -59,6 +59,7 @@ class EventObjectsTest {
                 true,
                 false,
                 true,
+                false,
                 "",
                 false,
                 2));

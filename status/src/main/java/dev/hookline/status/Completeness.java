@@ -94,6 +94,9 @@ public record Completeness(
   private static final String UNREADABLE_TIMES =
       "Some events of %s have a time that could not be read. They lose in the current state, but rollups and filters count them at their time of receipt. Correct 'time', 'timeZone' or 'timeFormat' in the source's description, and then delete or accept these events: docs/read/typed-tables.md#unreadable-event-times.";
 
+  private static final String LOSING_DELETIONS =
+      "%s_current still shows %s whose last event is a deletion, because the deletion has an older time or version than another event. If the sender's deletions repeat an old time of modification, correct the source's 'time' or the table's 'version': docs/read/typed-tables.md#deletions-that-lose.";
+
   private static final String UNLISTED_TYPES =
       "%s_current misses the events of %s, which have the key of one of its objects. Write '%s' in the table's file, or '%s' to leave them out on purpose, and run 'hookline migrate'.";
 
@@ -273,7 +276,20 @@ public record Completeness(
                     "Event times are unknown",
                     UNREADABLE_TIMES))
             .flatMap(Optional::stream);
-    return Stream.concat(ofValues, tables(status).flatMap(table -> unlistedTypes(table).stream()));
+    return Stream.concat(
+        ofValues,
+        tables(status)
+            .flatMap(
+                table ->
+                    Stream.concat(unlistedTypes(table).stream(), losingDeletions(table).stream())));
+  }
+
+  private static Optional<Completeness> losingDeletions(TableState table) {
+    long objects = table.missing().lateEvents().losingDeletions();
+    String reason = LOSING_DELETIONS.formatted(table.name(), Numbers.count(objects, "object"));
+    return objects == 0
+        ? Optional.empty()
+        : Optional.of(warning("A deletion has no effect", reason));
   }
 
   private static Optional<Completeness> unlistedTypes(TableState table) {

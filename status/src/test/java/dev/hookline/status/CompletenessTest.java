@@ -352,7 +352,7 @@ class CompletenessTest {
             false,
             false,
             false,
-            new LateEvents(2, List.of("order.back")),
+            new LateEvents(2, List.of("order.back"), 0),
             UnlistedTypes.NONE);
     report(
         List.of(
@@ -362,6 +362,15 @@ class CompletenessTest {
     assertThat(Completeness.of(status).level()).isEqualTo(Completeness.Level.GOOD);
     assertThat(status.problems())
         .anyMatch(line -> line.matches("own.orders_current .*2 deleted objects.*order.back.*"));
+  }
+
+  @Test
+  void aDeletionThatLosesIsNotGreen() {
+    LateEvents late = new LateEvents(0, List.of(), 2);
+
+    assertWarns(
+        new MissingValues(List.of(), List.of(), false, false, false, late, UnlistedTypes.NONE),
+        "own.orders_current still shows 2 objects");
   }
 
   @Test

@@ -23,7 +23,8 @@ public record TableFolder(List<Path> paths, FolderListing listing) {
 
   static final String EXTENSIONS = FolderListing.YAML + "|sql";
 
-  private static final String NAME = "[a-z][a-z0-9_]{0,63}";
+  /** A regular expression for the names of tables. */
+  public static final String NAME = "[a-z][a-z0-9_]{0,63}";
 
   static TableFolder read(List<Path> paths) throws IOException {
     return new TableFolder(paths, FolderListing.read(paths));

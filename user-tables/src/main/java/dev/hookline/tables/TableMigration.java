@@ -7,16 +7,22 @@ import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.config.FolderListing;
 import dev.hookline.config.SettingException;
 import dev.hookline.schema.ClusterDdl;
+import dev.hookline.tables.TableNote.Kind;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /** One run of {@link UserTableMigrator}, in which the failure of a file stops no other file. */
 public final class TableMigration {
+
+  private record Entry(String name, String text) {}
+
   /** Applies one file. */
   public interface Step {
     void run() throws IOException;
@@ -30,12 +36,23 @@ public final class TableMigration {
 
   private final ClickHouseClient client;
   private final String cluster;
-  private final Consumer<String> report;
+  private final Consumer<TableNote> report;
   private final Map<String, String> refused = new HashMap<>();
+  private final Map<String, Map<String, String>> catalog = new HashMap<>();
+  private final Optional<PlannedTables> plan;
+  private final boolean isSchemaOutdated;
   private boolean hasFailed;
 
-  TableMigration(ClickHouseClient client, String cluster, Consumer<String> report) {
-    this.client = client;
+  /** With a plan, it is a dry run, which may precede the migration of Hookline's own schema. */
+  TableMigration(
+      ClickHouseClient client,
+      String cluster,
+      Consumer<TableNote> report,
+      Optional<PlannedTables> plan,
+      boolean isSchemaOutdated) {
+    this.client = plan.map(planned -> planned.client(client)).orElse(client);
+    this.plan = plan;
+    this.isSchemaOutdated = isSchemaOutdated;
     this.cluster = cluster;
     this.report = report;
   }
@@ -47,7 +64,59 @@ public final class TableMigration {
 
   /** Runs a DDL statement on all replicas. */
   public void execute(String statement) {
-    client.execute(Sql.of(onCluster(statement)));
+    forgetCatalog();
+    plan.ifPresentOrElse(
+        planned -> planned.add(statement), () -> client.execute(Sql.of(onCluster(statement))));
+  }
+
+  /**
+   * Returns a query's {@code text} by its {@code name}, and keeps them until the next DDL
+   * statement. So an unchanged table needs no query of ClickHouse's metadata for itself.
+   */
+  public Map<String, String> readCatalog(String query) {
+    return catalog.computeIfAbsent(
+        query,
+        _ ->
+            client.list(Sql.of(query), Entry.class).stream()
+                .collect(Collectors.toMap(Entry::name, Entry::text)));
+  }
+
+  /** Call it with each DDL statement that does not go through {@link #execute}. */
+  public void forgetCatalog() {
+    catalog.clear();
+  }
+
+  /** Returns whether {@link #execute} only plans its statement, so that no row may be written. */
+  public boolean isDryRun() {
+    return plan.isPresent();
+  }
+
+  /** Tells a dry run the columns that a stored table will have. */
+  public void planColumns(String table, String declarations) {
+    plan.ifPresent(planned -> planned.setColumns(table, declarations));
+  }
+
+  /** Runs a check that reads Hookline's own tables, which may lack columns in a dry run. */
+  public void checkAgainstSchema(String table, Runnable check) {
+    try {
+      check.run();
+    } catch (ClickHouseException e) {
+      if (!isSchemaOutdated
+          || (e.code() != ClickHouseException.UNKNOWN_IDENTIFIER
+              && e.code() != ClickHouseException.UNKNOWN_TABLE)) {
+        throw e;
+      }
+      reportWarning(
+          "%s cannot be checked before the schema is migrated, so it may still be refused: %.200s"
+              .formatted(table, reason(e)));
+    }
+  }
+
+  /** Returns whether any table or view has a qualified name. */
+  public boolean exists(String table) {
+    String names =
+        "SELECT name FROM system.tables WHERE database = splitByChar('.', {table:String})[1] AND name = splitByChar('.', {table:String})[2]";
+    return !client.strings(Sql.of(names).bind("table", table)).isEmpty();
   }
 
   public String onCluster(String statement) {
@@ -56,12 +125,20 @@ public final class TableMigration {
 
   /** Tells the user of a table that has changed, or is kept without a file. */
   public void report(String line) {
-    report.accept(line);
+    report(new TableNote(Kind.INFO, "", line));
+  }
+
+  public void report(TableNote note) {
+    report.accept(note);
+  }
+
+  void reportWarning(String warning) {
+    report(new TableNote(Kind.WARNING, "", warning));
   }
 
   public void reportError(String error) {
     hasFailed = true;
-    report("error: " + error);
+    report(new TableNote(Kind.ERROR, "", error));
   }
 
   /** Attempts a step for each YAML file of a format, with the name of its table. */

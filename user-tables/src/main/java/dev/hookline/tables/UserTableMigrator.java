@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -22,7 +23,7 @@ import java.util.function.Consumer;
 public final class UserTableMigrator {
 
   private final ClickHouseClient client;
-  private final Consumer<String> report;
+  private final Consumer<TableNote> report;
 
   /**
    * Takes the migration user's client, whose timeout also limits each wait for a refresh.
@@ -30,8 +31,17 @@ public final class UserTableMigrator {
    * @param report gets a line for each table that has changed, and for each error
    */
   public UserTableMigrator(ClickHouseClient client, Consumer<String> report) {
+    this(note -> report.accept(note.line()), client);
+  }
+
+  private UserTableMigrator(Consumer<TableNote> report, ClickHouseClient client) {
     this.client = client;
     this.report = report;
+  }
+
+  /** Returns a migrator for a caller that tells the lines of the report apart. */
+  public static UserTableMigrator withNotes(ClickHouseClient client, Consumer<TableNote> report) {
+    return new UserTableMigrator(report, client);
   }
 
   /** Applies the files of one folder. */
@@ -48,8 +58,10 @@ public final class UserTableMigrator {
    */
   public boolean apply(List<Path> directories, String cluster) {
 
-    List<Path> paths = directories.stream().map(one -> one.toAbsolutePath().normalize()).toList();
-    TableMigration migration = new TableMigration(client, cluster, report);
+    List<Path> paths = absolute(directories);
+    TableMigration migration =
+        new TableMigration(
+            client, cluster, report, Optional.empty(), /* isSchemaOutdated= */ false);
     migration.attempt(paths.getLast(), () -> applyFiles(migration, paths));
     try {
       // The demo has a folder of its own, so the refusals of other folders stay unless they moved.
@@ -67,6 +79,24 @@ public final class UserTableMigrator {
     return !migration.hasFailed();
   }
 
+  /**
+   * Reports and returns what {@link #apply} would, and changes nothing.
+   *
+   * @param isSchemaOutdated whether the real run would first change Hookline's own tables or views
+   */
+  public boolean dryRun(List<Path> directories, String cluster, boolean isSchemaOutdated) {
+    List<Path> paths = absolute(directories);
+    TableMigration migration =
+        new TableMigration(
+            client, cluster, report, Optional.of(new PlannedTables()), isSchemaOutdated);
+    migration.attempt(paths.getLast(), () -> applyFiles(migration, paths));
+    return !migration.hasFailed();
+  }
+
+  private static List<Path> absolute(List<Path> directories) {
+    return directories.stream().map(one -> one.toAbsolutePath().normalize()).toList();
+  }
+
   private void applyFiles(TableMigration migration, List<Path> paths) throws IOException {
     TypedTableMigrator typed = new TypedTableMigrator(migration);
     typed.upgrade();
@@ -74,8 +104,8 @@ public final class UserTableMigrator {
     if (folder.exists()) {
       folder = TableFolder.read(paths);
       for (Path file : folder.listing().others(TableFolder.EXTENSIONS)) {
-        report.accept(
-            "warning: " + file + " is not read, because it does not end in .yaml, .yml or .sql");
+        migration.reportWarning(
+            file + " is not read, because it does not end in .yaml, .yml or .sql");
       }
       for (ComputedKind kind : UserTables.KINDS.reversed()) {
         kind.dropDeleted(migration, folder);
@@ -94,23 +124,24 @@ public final class UserTableMigrator {
         TypedTableFile.class,
         (name, file) -> {
           if (FolderListing.isBlank(file)) {
-            reportEmpty(name, file);
+            reportEmpty(migration, name, file);
           } else {
             migrator.apply(name, Settings.load(file, TypedTableFile.class, Map.of()), file);
           }
         });
-    TypedTables.list(client).stream()
+    TypedTables.list(migration.client()).stream()
         .filter(table -> !folder.yamlFiles().containsKey(table.name()))
         .forEach(table -> migrator.hide(table, folder));
   }
 
   /** A redirection such as "table draft > NAME.yaml" leaves an empty file if it fails. */
-  private void reportEmpty(String name, Path file) {
+  private static void reportEmpty(TableMigration migration, String name, Path file) {
+    ClickHouseClient client = migration.client();
     if (TypedTables.list(client).stream().anyMatch(table -> table.name().equals(name))
         || new UserTables(client)
             .computed().stream().anyMatch(table -> table.name().equals(name))) {
       throw HooklineException.error("it is empty, but its table exists");
     }
-    report.accept("warning: " + file + " is empty, so it defines no table");
+    migration.reportWarning(file + " is empty, so it defines no table");
   }
 }

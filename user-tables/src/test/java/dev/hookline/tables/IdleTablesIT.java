@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
@@ -53,6 +54,22 @@ class IdleTablesIT {
   @AfterEach
   void close() {
     proxy.close();
+  }
+
+  @Test
+  void aMigrationWithoutChangesCostsTwoQueriesForEachTable() throws IOException {
+    UserTableMigrator migrator =
+        new UserTableMigrator(
+            MigratedDatabase.writerAt(proxy.address(), STACK.clickHouse()), _ -> {});
+    List<Integer> counts = new ArrayList<>();
+    for (String name : List.of("a", "b", "c")) {
+      Files.writeString(folder.resolve(name + ".yaml"), OrdersTable.FILE + "key: currency");
+      shop.apply();
+      queries.clear();
+      assertThat(migrator.apply(folder, "")).isTrue();
+      counts.add(queries.size());
+    }
+    assertThat(counts.getLast() - counts.getFirst()).isEqualTo(4);
   }
 
   @Test

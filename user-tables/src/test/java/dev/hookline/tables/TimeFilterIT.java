@@ -183,7 +183,7 @@ class TimeFilterIT {
                     AND view.database = currentDatabase() AND view.name LIKE 'v\\_events%' AND view.name != 'v_events_by_hour'
                     AND position(view.as_select, index.name) = 0"""))
         .as("an index that a view does not ignore must have the same value for all copies")
-        .containsOnly("by_event_id", "by_hour", "by_period");
+        .containsOnly("by_event_id", "by_hour", "by_period", "by_row_id");
   }
 
   /** BI tools set readonly = 1. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.tables.typed.OrdersTable;
@@ -56,6 +57,11 @@ class UserTablesIT {
         .satisfiesExactly(
             example -> assertThat(example).contains("1 missing row", "e1"),
             example -> assertThat(example).contains("1 wrong row", "e2"));
+    for (String id : List.of("e1", "e2")) {
+      Sql one = Sql.of("event_id = {audited:String}").bind("audited", id);
+      var scope = new TableComparison.Scope(ALL.receivedBefore(), Optional.of(one), List.of());
+      assertThat(tables.compareValues(scope).wrong()).isEqualTo(id.equals("e2") ? 1 : 0);
+    }
 
     assertThat(tables.fill()).isEmpty();
     assertThat(tables.correctValues()).isOne();

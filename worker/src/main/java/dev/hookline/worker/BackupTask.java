@@ -61,7 +61,7 @@ final class BackupTask implements PeriodicTask {
 
   @Override
   public String warning() {
-    return newest.flatMap(backups::warning).orElse("");
+    return newest.flatMap(backups::warning).or(backups::omission).orElse("");
   }
 
   Duration interval() {

@@ -15,6 +15,7 @@ import dev.hookline.outbox.Outbox;
 import dev.hookline.outbox.OutboxAdmin;
 import dev.hookline.outbox.OutboxDatabase;
 import dev.hookline.outbox.OutboxEvents;
+import dev.hookline.schema.WorkDatabase;
 import dev.hookline.server.HttpServers;
 import dev.hookline.status.GatewayAvailability;
 import dev.hookline.tables.TableProgress;
@@ -39,6 +40,8 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Runs the background tasks. A task that needs PostgreSQL or a password is off unless that is
@@ -52,6 +55,7 @@ import java.util.stream.Stream;
  *   <li>{@code audit} compares new records with their rows ({@link AuditTask}).
  *   <li>{@code kafka-retention} deletes old records that are stored ({@link TopicRetentionTask}).
  *   <li>{@code erasure} repeats the deletions and erasures on new rows ({@link ErasureTask}).
+ *   <li>{@code work-views} stops the builder's refreshable views ({@link WorkDatabase}).
  *   <li>{@code upgrade} rebuilds the objects after an upgrade ({@link UpgradeTask}).
  *   <li>{@code outages} records when senders may have given up on webhooks ({@link OutageTask}).
  *   <li>{@code rules} turns query results into messages in the outbox ({@link RuleRunner}).
@@ -64,6 +68,8 @@ import java.util.stream.Stream;
  * </ul>
  */
 public final class Worker implements AutoCloseable {
+
+  private static final Logger LOG = LoggerFactory.getLogger(Worker.class);
 
   private static final Duration CLEANUP_INTERVAL = Duration.ofMinutes(1);
 
@@ -161,6 +167,9 @@ public final class Worker implements AutoCloseable {
     tasks.add(
         new ScheduledTask(
             "erasure", () -> new ErasureTask(sweeper(config), feed), ErasureTask.INTERVAL));
+    PeriodicTask workViews =
+        () -> WorkDatabase.stopRefreshes(config.requireWriter()).forEach(LOG::warn);
+    tasks.add(new ScheduledTask("work-views", () -> workViews, Duration.ofMinutes(1)));
     tasks.add(new ScheduledTask("upgrade", () -> newUpgradeTask(config), UpgradeTask.INTERVAL));
     tasks.add(
         new ScheduledTask(

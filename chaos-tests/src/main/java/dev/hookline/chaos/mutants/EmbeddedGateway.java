@@ -38,11 +38,7 @@ final class EmbeddedGateway implements AutoCloseable {
 
   /** The Kafka timeouts, which are short so that even a brief fault exceeds them. */
   private static final PublishTimeouts TIMEOUTS =
-      new PublishTimeouts(
-          Duration.ofSeconds(1),
-          Duration.ofMillis(1_500),
-          Duration.ofSeconds(1),
-          Duration.ofMillis(5));
+      new PublishTimeouts(Duration.ofSeconds(1), Duration.ofMillis(1_500), Duration.ofSeconds(1));
 
   private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);

@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 public final class Await {
 
   /** The default timeout, which is long enough for a recovery on a slow machine. */
-  static final Duration TIMEOUT = Duration.ofMinutes(2);
+  static final Duration TIMEOUT = Duration.ofMinutes(5);
 
   private Await() {}
 

@@ -89,13 +89,14 @@ final class GitHubEvents {
    */
   ExpectedEvent objectEvent(String id) {
     Play play = new Play(id);
-    return switch (objectEvents++ % 7) {
+    return switch (objectEvents++ % 8) {
       case 0 -> play.push("refs/heads/main");
       case 1 -> play.push("refs/tags/" + id);
       case 2 -> play.deploy();
       case 3 -> play.release();
       case 4 -> play.requestRun();
       case 5 -> play.awaitApproval();
+      case 6 -> play.labelIssue();
       default -> play.joinTeam();
     };
   }
@@ -241,6 +242,13 @@ final class GitHubEvents {
       repository.workflowRun(credited, dayBefore, "build", "push", "main").job(hourAfter, "test");
       ExpectedEvent event = event("workflow_job", "/workflow_job", "created_at");
       event.body().put("action", "waiting").withObject("/workflow_job").put("status", "waiting");
+      return event;
+    }
+
+    ExpectedEvent labelIssue() {
+      repository.issue(bystander, dayBefore, "Bug");
+      ExpectedEvent event = event("issues", "/issue", "updated_at");
+      event.body().put("action", "labeled").putObject("label").put("name", "bug");
       return event;
     }
 

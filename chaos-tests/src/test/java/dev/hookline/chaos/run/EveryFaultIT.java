@@ -1,5 +1,6 @@
 package dev.hookline.chaos.run;
 
+import dev.hookline.chaos.nemesis.FaultKind;
 import dev.hookline.chaos.nemesis.PipelineFault;
 import dev.hookline.chaos.nemesis.Resource;
 import java.util.Comparator;
@@ -12,15 +13,18 @@ import org.junit.jupiter.api.Test;
 class EveryFaultIT {
 
   /**
-   * The schedule. Faults of the job take longest, so they are sorted first, and the shorter faults
-   * run concurrently with them.
+   * The schedule. The deletion comes first, because merges are blocked, and its mutations visit
+   * every part that the run has written. Faults of the job take longest, so they come next, and the
+   * shorter faults run concurrently with them.
    */
   static final Schedule SCHEDULE =
       ShortSchedules.overlapping(
           20_268,
           FaultKinds.DEFAULTS.stream()
               .filter(kind -> kind != PipelineFault.KILL_LEADER)
-              .sorted(Comparator.comparing(kind -> !kind.resources().contains(Resource.JOB)))
+              .sorted(
+                  Comparator.comparing((FaultKind kind) -> kind != PipelineFault.KILL_IN_DELETION)
+                      .thenComparing(kind -> !kind.resources().contains(Resource.JOB)))
               .toList());
 
   /**

@@ -61,6 +61,7 @@ public final class BackupCommand extends JsonCommand {
     terminal.print(
         "created the backup %s (%s) in %s"
             .formatted(backup.name(), kind(backup), backups.location()));
+    backups.omission().ifPresent(omission -> terminal.log("warning: " + omission));
     backups.warning(backup).ifPresent(warning -> terminal.log("warning: " + warning));
     Optional<String> missing = backups.missingData();
     missing.ifPresent(

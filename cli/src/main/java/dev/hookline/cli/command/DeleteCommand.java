@@ -36,7 +36,7 @@ import picocli.CommandLine.Option;
       "An event is deleted if it matches all given options. The command first shows what goes and"
           + " what stays, because a deletion cannot be undone, not even with a backup. See"
           + " docs/operate/personal-data.md.",
-      "The fields of --json: events, types[], rejects, tables[], computed_tables[], remaining,"
+      "The fields of --json: events, types[], rejects, tables[], computed_tables[], copies[], remaining,"
           + " unknown_ids[], deleted. With --list: cut_offs[], retention[]. With --lift: lifted.",
       "Exit code 0: deleted, or nothing matches; 1: you did not confirm, so nothing was changed; 2:"
           + " an error. If the deletion is incomplete, run the command again."
@@ -256,6 +256,11 @@ public final class DeleteCommand extends JsonCommand {
           "These tables are computed again without the deleted rows, so their past totals change too: %s."
               .formatted(String.join(", ", preview.computedTables())));
     }
+    if (!preview.copies().isEmpty()) {
+      terminal.print(
+          "These tables may have copies of the rows, which stay until you build them again or drop them: %s."
+              .formatted(String.join(", ", preview.copies())));
+    }
     if (preview.total() > 0) {
       terminal.print("The hourly views, such as v_events_by_hour, no longer count these events.");
     }
@@ -304,6 +309,7 @@ public final class DeleteCommand extends JsonCommand {
           .put("objects", table.objects());
     }
     preview.computedTables().forEach(result.putArray("computed_tables")::add);
+    preview.copies().forEach(result.putArray("copies")::add);
     preview.unknownIds().forEach(result.putArray("unknown_ids")::add);
     return result.put("remaining", preview.remaining());
   }

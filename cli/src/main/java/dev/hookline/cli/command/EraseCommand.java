@@ -8,6 +8,7 @@ import dev.hookline.cli.Terminal;
 import dev.hookline.cli.installation.HashKeyCheck;
 import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.ExitCode;
+import dev.hookline.clients.HooklineException;
 import dev.hookline.config.HashKey;
 import dev.hookline.maintenance.Sweeper;
 import dev.hookline.maintenance.erasure.ErasureService;
@@ -117,6 +118,10 @@ public final class EraseCommand extends JsonCommand {
         sweeper.directory().sweepAsCommand(() -> rows.putAll(sweeper.sweep(progress)));
       } finally {
         sweeper.warnings().forEach(terminal::log);
+      }
+      if (sweeper.isUnfinished()) {
+        throw HooklineException.error(
+            "the erasure is complete except in the work database; remove the cause, and run the command again or let the worker finish");
       }
       terminal.print("erased" + (rows.isEmpty() ? "" : " in " + describe(rows)));
       if (!lostKeys.isEmpty()) {

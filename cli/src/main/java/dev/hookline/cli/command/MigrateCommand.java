@@ -34,7 +34,7 @@ import picocli.CommandLine.Option;
     description = "Migrate the schema, create the topics, and apply conf/tables.",
     footer = {
       "",
-      "The fields of --json: done[].",
+      "The fields of --json: done[], or planned[] with --dry-run.",
       "Exit code 1: a file in conf/tables has an error, or a change has broken a derived table. Everything else was applied."
     })
 public final class MigrateCommand extends JsonCommand {
@@ -57,6 +57,12 @@ public final class MigrateCommand extends JsonCommand {
       description =
           "First check gateway.yaml, worker.yaml, console.yaml and job.yaml in this directory, and the alert rules. It needs the variables of all these processes.")
   private @Nullable Path settings;
+
+  @Option(
+      names = "--dry-run",
+      description =
+          "List what would be created, backfilled, rebuilt, hidden or refused, and change nothing.")
+  private boolean isDryRun;
 
   @Override
   public Integer call() throws InterruptedException {
@@ -87,6 +93,9 @@ public final class MigrateCommand extends JsonCommand {
           .connectionStore()
           .map(ConnectionStore::new)
           .ifPresent(store -> FileCheck.warnOfMisnamed(store.misnamedFiles(), terminal::log));
+      if (isDryRun) {
+        return dryRun(installation, files, terminal);
+      }
       MigrationCheck.require(installation, files, terminal::log);
       done.addAll(InstallationMigrator.apply(installation).changes());
       hasAllTables = installation.applyTables(done::add);
@@ -99,6 +108,28 @@ public final class MigrateCommand extends JsonCommand {
     }
     terminal.log("the folder of your tables is " + installation.tables());
     terminal.result(object("done", done));
+    return hasAllTables || ignoresTableErrors ? ExitCode.OK : ExitCode.CHECK_FAILED;
+  }
+
+  private int dryRun(Installation installation, FileCheck files, Terminal terminal) {
+    try {
+      MigrationCheck.require(installation, files, terminal::log);
+    } catch (HooklineException e) {
+      if (files.fatal().isEmpty() && files.isolated().isEmpty()) {
+        throw e;
+      }
+      terminal.log(e.getMessage());
+      terminal.result(object("planned", List.of()));
+      return ExitCode.CHECK_FAILED;
+    }
+    List<String> planned = new ArrayList<>();
+    boolean hasAllTables = InstallationMigrator.dryRun(installation, planned::add);
+    planned.forEach(line -> terminal.print("(dry run) " + line));
+    terminal.print(
+        planned.isEmpty()
+            ? "nothing to do: the schema and the tables are up to date"
+            : "nothing was changed");
+    terminal.result(object("planned", planned));
     return hasAllTables || ignoresTableErrors ? ExitCode.OK : ExitCode.CHECK_FAILED;
   }
 

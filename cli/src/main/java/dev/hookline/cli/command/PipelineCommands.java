@@ -4,6 +4,7 @@ import dev.hookline.cli.CliPlugin;
 import dev.hookline.cli.CommandGroup;
 import dev.hookline.cli.connect.ConnectCommand;
 import dev.hookline.cli.send.SendCommand;
+import dev.hookline.cli.tail.TailCommand;
 import java.util.List;
 import java.util.Map;
 
@@ -21,6 +22,7 @@ public final class PipelineCommands implements CliPlugin {
         List.of(QueryCommand.class, HashCommand.class),
         CommandGroup.CHECK,
         List.of(
+            TailCommand.class,
             AuditCommand.class,
             GapsCommand.class,
             RejectsCommand.class,

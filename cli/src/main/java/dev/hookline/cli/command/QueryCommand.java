@@ -4,6 +4,7 @@ import dev.hookline.cli.CliContext;
 import dev.hookline.cli.Progress;
 import dev.hookline.cli.Terminal;
 import dev.hookline.cli.installation.Installation;
+import dev.hookline.cli.send.CsvTable;
 import dev.hookline.clients.ControlCharacters;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;
@@ -11,8 +12,12 @@ import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.ClickHouseException;
 import dev.hookline.clients.clickhouse.PayloadBlocks;
 import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.schema.View;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.Charset;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -21,12 +26,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/**
- * {@code hookline query}: runs one read-only SQL statement in ClickHouse, and prints the result.
- */
+/** {@code hookline query}: runs one SQL statement in ClickHouse, and prints the result. */
 @Command(
     name = "query",
-    description = "Run one SQL statement as the read-only analyst user.",
+    description = "Run one SQL statement, by default as the read-only analyst user.",
     footer = {"", "Without a statement, it lists the views and your tables."})
 public final class QueryCommand extends InstallationCommand {
 
@@ -60,13 +63,37 @@ public final class QueryCommand extends InstallationCommand {
           "Run the statement as the auditor user, which can also read v_events_with_payloads.")
   private boolean withPayloads;
 
+  @Option(
+      names = "--build",
+      description =
+          "Run the statement as the builder user, which creates views and tables in hookline_work.")
+  private boolean asBuilder;
+
+  @Option(
+      names = "--csv",
+      paramLabel = "FILE",
+      description =
+          "Give the statement the rows of a CSV file as the table csv, with text columns.")
+  private @Nullable Path csv;
+
+  @Option(
+      names = "--encoding",
+      defaultValue = "UTF-8",
+      description = "The encoding of that file. Default: ${DEFAULT-VALUE}.")
+  private Charset encoding;
+
   @Override
   public Integer call() {
+    if (asBuilder && withPayloads) {
+      throw HooklineException.error(
+          "the builder cannot read payloads; leave out --build or --payloads");
+    }
     Terminal terminal = context.terminal(false);
     if (sql == null) {
       QueryHelp.printTables(loadInstallation().analyst(), terminal);
       return ExitCode.OK;
     }
+    ViewCalls.requireKnownParameters(sql, View::all);
     Matcher clause = FORMAT_CLAUSE.matcher(sql);
     String resultFormat = clause.matches() ? clause.group(1) : format;
     boolean isBinary = BINARY_FORMAT.matcher(resultFormat).matches();
@@ -94,11 +121,27 @@ public final class QueryCommand extends InstallationCommand {
   private InputStream run(String statement, Terminal terminal, Installation installation) {
     try (Progress progress = terminal.progress("querying")) {
       progress.accept("ClickHouse");
-      return (withPayloads ? withSmallBlocks(limitedAuditor(installation)) : installation.analyst())
+      ClickHouseClient client = client(installation);
+      return (csv == null ? client : CsvTable.attach(client, csv, encoding))
           .run(Sql.of(statement), format);
     } catch (ClickHouseException e) {
-      throw e.isRejected() ? HooklineException.checkFailed(QueryHelp.explain(e, statement)) : e;
+      throw e.isRejected()
+          ? HooklineException.checkFailed(QueryHelp.explain(e, statement, asBuilder))
+          : e;
     }
+  }
+
+  private ClickHouseClient client(Installation installation) {
+    if (!asBuilder) {
+      return withPayloads ? withSmallBlocks(limitedAuditor(installation)) : installation.analyst();
+    }
+    return installation
+        .builder()
+        .orElseThrow(
+            () ->
+                HooklineException.error(
+                    "--build needs clickhouse.builderPassword (HOOKLINE_BUILDER_PASSWORD); see docs/read/build.md#the-password"))
+        .withTimeout(Duration.ofMinutes(10));
   }
 
   /** Makes a query read few rows at a time if large payloads are stored. */

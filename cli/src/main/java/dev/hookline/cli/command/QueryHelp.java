@@ -8,6 +8,7 @@ import dev.hookline.clients.clickhouse.ClickHouseException;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.panels.ResultTable.Column;
 import dev.hookline.schema.View;
+import dev.hookline.schema.WorkDatabase;
 import dev.hookline.tables.UserTables;
 import dev.hookline.tables.typed.TypedTable;
 import dev.hookline.tables.typed.TypedTables;
@@ -24,6 +25,7 @@ final class QueryHelp {
   /** ClickHouse sees no columns in a parameterized view that lacks its parentheses. */
   private static final Set<Integer> NO_COLUMNS = Set.of(47, 51, 90);
 
+  private static final int UNSUPPORTED_IN_MATERIALIZED_VIEW = 397;
   private static final int UNKNOWN_QUERY_PARAMETER = 456;
 
   private static final String OWN_TABLES =
@@ -38,6 +40,11 @@ final class QueryHelp {
     Map<String, String> about = describeOwnTables(analyst);
     for (String name : analyst.strings(Sql.of(OWN_TABLES).bind("own", own))) {
       lines.put(own + "." + name, about.getOrDefault(name, "Derived table"));
+    }
+    for (WorkDatabase.WorkObject object : WorkDatabase.objects(analyst)) {
+      String kind = object.engine().equals("View") ? "View" : "Table";
+      lines.put(
+          WorkDatabase.nameFor(analyst.database()) + "." + object.name(), kind + " of the builder");
     }
     for (View view : View.all()) {
       if (view.name().startsWith("v_")) {
@@ -67,7 +74,7 @@ final class QueryHelp {
    * Returns ClickHouse's error, followed by the way out if one is known. It omits the long parts:
    * the copy of the statement, the columns of a grant, most expected tokens, and the version.
    */
-  static String explain(ClickHouseException e, String statement) {
+  static String explain(ClickHouseException e, String statement, boolean asBuilder) {
     String error =
         String.valueOf(e.getMessage())
             .replaceFirst(
@@ -75,11 +82,27 @@ final class QueryHelp {
             .replaceFirst("(?<=SELECT)\\([\\w, ]+\\)(?= ON )", "")
             .replaceFirst("(?s)(Expected one of: .{80}[^,]*), .*", "$1, …")
             .replaceFirst(" \\(version .*", "");
-    return (error.strip() + " " + advice(e.code(), error, statement)).strip();
+    String advice = asBuilder ? builderAdvice(e.code()) : advice(e.code(), error, statement);
+    return (error.strip() + " " + advice).strip();
+  }
+
+  private static String builderAdvice(int code) {
+    return switch (code) {
+      case ClickHouseException.UNKNOWN_TABLE ->
+          "Name Hookline's views with their database, as in hookline.v_events.";
+      case ClickHouseException.ACCESS_DENIED ->
+          "The builder reads only views, and creates only views and MergeTree tables; see docs/read/build.md#limits.";
+      case UNSUPPORTED_IN_MATERIALIZED_VIEW ->
+          "Create a view, or run CREATE OR REPLACE TABLE on a schedule of your own.";
+      default -> "";
+    };
   }
 
   /** The error is searched only for the names of columns and tables. */
   private static String advice(int code, String error, String statement) {
+    if (code == ClickHouseException.ACCESS_DENIED && has(error, "CREATE (TABLE|VIEW)")) {
+      return "Add --build to create views and tables in the work database.";
+    }
     for (View view : View.all()) {
       if (!view.example().isEmpty()
           && ((code == UNKNOWN_QUERY_PARAMETER && has(statement, view.name()))

@@ -241,6 +241,7 @@ public final class RecoverCommand extends JsonCommand {
     restored
         .skippedTables()
         .forEach(table -> terminal.print(table + " is not restored, because it has rows"));
+    restored.notes().forEach(terminal::print);
   }
 
   private static void report(Terminal terminal, Optional<Backup> backup, RecoveryResult result) {

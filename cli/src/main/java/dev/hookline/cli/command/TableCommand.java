@@ -11,6 +11,8 @@ import dev.hookline.provider.custom.CustomSources;
 import dev.hookline.provider.custom.SourceDescription;
 import dev.hookline.secrets.ConnectedSecrets;
 import dev.hookline.tables.typed.DraftScope;
+import dev.hookline.tables.typed.Model;
+import dev.hookline.tables.typed.Models;
 import dev.hookline.tables.typed.TypedTableDraft;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,15 +25,19 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/**
- * {@code hookline table}: drafts the definition of a typed table from a source's stored payloads.
- */
+/** {@code hookline table}: lists, adds and drafts typed tables. */
 @Command(
     name = "table",
-    description = "Draft the YAML definition of a typed table.",
-    subcommands = TableCommand.Draft.class,
+    description = "List, add or draft typed tables.",
+    subcommands = {TableListCommand.class, TableAddCommand.class, TableCommand.Draft.class},
     mixinStandardHelpOptions = true)
 public final class TableCommand {
+
+  /** Returns {@code custom-stripe} for {@code stripe}. */
+  static String fullName(String source) {
+    boolean isFullName = CustomSources.isCustom(source) || Providers.find(source).isPresent();
+    return isFullName ? source : CustomSources.PREFIX + source;
+  }
 
   @Command(
       name = "draft",
@@ -44,7 +50,8 @@ public final class TableCommand {
   static final class Draft extends InstallationCommand {
     @Parameters(
         paramLabel = "SOURCE",
-        description = "The source, such as stripe, custom-billing or github.")
+        description =
+            "The source, such as stripe, custom-billing or github; or a model, such as stripe.invoice, to print it in full.")
     private String source;
 
     @Option(
@@ -64,8 +71,14 @@ public final class TableCommand {
       if (object.isPresent() && !types.isEmpty()) {
         throw HooklineException.error("--object and --type both select the events; remove one");
       }
-      boolean isFullName = CustomSources.isCustom(source) || Providers.find(source).isPresent();
-      String fullName = isFullName ? source : CustomSources.PREFIX + source;
+      if (source.contains(".")) {
+        Model model =
+            Models.named(source)
+                .orElseThrow(() -> HooklineException.error(Models.describeUnknown(source)));
+        context.terminal(false).print(TypedTableDraft.of(model));
+        return ExitCode.OK;
+      }
+      String fullName = fullName(source);
       Installation installation = loadInstallation();
       ClickHouseClient auditor = installation.auditor();
       Supplier<DraftScope> select =

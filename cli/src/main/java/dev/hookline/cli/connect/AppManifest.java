@@ -35,6 +35,12 @@ record AppManifest(String server, String owner, boolean personal, String hookUrl
           "issues", List.of("issues", "issue_comment"),
           "deployments", List.of("deployment_status"),
           "actions", List.of("workflow_run", "workflow_job"),
+          "vulnerability_alerts", List.of("dependabot_alert"),
+          "administration",
+              List.of(
+                  "branch_protection_configuration",
+                  "branch_protection_rule",
+                  "repository_ruleset"),
           "members", List.of("membership", "team", "organization"));
 
   /** Returns the REST API URL of a GitHub server. */

@@ -1,5 +1,7 @@
 package dev.hookline.cli.connect;
 
+import static dev.hookline.clients.JsonObjects.object;
+
 import dev.hookline.cli.command.InstallationCommand;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;
@@ -9,17 +11,20 @@ import dev.hookline.config.Secret;
 import dev.hookline.config.Settings;
 import dev.hookline.provider.github.GitHubProvider;
 import dev.hookline.reconciler.api.ApiConfig;
+import dev.hookline.tables.typed.ModelFiles;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code hookline connect github}: creates a GitHub App. */
+/** {@code hookline connect github}: creates a GitHub App, or the secret of a webhook. */
 @Command(
     name = "github",
     description = "Create a GitHub App that sends the webhooks.",
@@ -28,6 +33,16 @@ import picocli.CommandLine.Parameters;
       "The exit code is 1 if the setup is not finished yet. Run the command again to continue."
     })
 public class ConnectGitHubCommand extends InstallationCommand {
+
+  private static final String WEBHOOK_INSTRUCTIONS =
+      """
+      In your organisation or repository at GitHub, open Settings > Webhooks > Add webhook.
+        Payload URL    %s/webhooks/github/%s
+        Content type   application/json
+        Secret         %s
+        Events         Send me everything, or those in docs/connect/providers.md#a-webhook-without-an-app
+      'hookline status --all' shows when the secret last matched.
+      """;
 
   @Parameters(paramLabel = "OWNER", description = "The organisation or account at GitHub.")
   private String owner;
@@ -42,6 +57,11 @@ public class ConnectGitHubCommand extends InstallationCommand {
       names = "--org",
       description = "The organisation's name in Hookline. Default: OWNER in lower case.")
   private Optional<String> org = Optional.empty();
+
+  @Option(
+      names = "--webhook",
+      description = "Create no App, and print the URL and the secret for a webhook that you add.")
+  private boolean webhook;
 
   @Option(names = "--personal", description = "OWNER is a personal account.")
   private boolean personal;
@@ -71,13 +91,17 @@ public class ConnectGitHubCommand extends InstallationCommand {
       description = "The timeout of each step. Default: ${DEFAULT-VALUE}.")
   private String wait;
 
+  @Mixin private DefaultTables tables = new DefaultTables();
+
   @Override
   public Integer call() throws IOException, InterruptedException {
     Duration timeout = validateOptions();
     ConnectionStore.Key key =
         new ConnectionStore.Key(org.orElse(owner.toLowerCase(Locale.ROOT)), GitHubProvider.NAME);
     try (ConnectSession connection = ConnectSession.open(context, installationOption, key)) {
-      return connect(connection, timeout);
+      int exitCode = connect(connection, timeout);
+      tables.add(connection, context.home(), ModelFiles::textOf);
+      return exitCode;
     }
   }
 
@@ -90,6 +114,10 @@ public class ConnectGitHubCommand extends InstallationCommand {
     }
     if (code.isPresent() && !code.get().matches(ManifestServer.CODE)) {
       throw HooklineException.error("--code must be the value after 'code=' in the address");
+    }
+    if (webhook && (code.isPresent() || server.isPresent())) {
+      throw HooklineException.error(
+          "--code and --server are for an App; remove them, or --webhook");
     }
     try {
       return Durations.parse(wait);
@@ -106,6 +134,9 @@ public class ConnectGitHubCommand extends InstallationCommand {
         Settings.load(context.conf("apis.yaml"), ApiConfig.class, context.environment()).github();
     URI api = server.map(AppManifest::apiOf).orElse(stored.orElse(given).url());
     stored.ifPresent(github -> requireSameOwner(connection, github, api));
+    if (webhook) {
+      return connectWebhook(connection);
+    }
     boolean hasApp = stored.flatMap(ApiConfig.GitHub::appId).isPresent();
     var token = given.token().or(() -> stored.flatMap(ApiConfig.GitHub::token));
     if (!hasApp && url.isEmpty() && token.isPresent()) {
@@ -131,6 +162,28 @@ public class ConnectGitHubCommand extends InstallationCommand {
     return setup.finish(timeout, workerNote());
   }
 
+  private int connectWebhook(ConnectSession connection) throws InterruptedException {
+    List<Secret> secrets =
+        connection.secrets().isEmpty()
+            ? List.of(ConnectionStore.newSecret())
+            : connection.secrets();
+    Optional<String> address = url.or(connection::knownUrl);
+    connection.save(secrets, address, object());
+    connection.activate();
+    String gateway = connection.installation().gateway().toString();
+    WEBHOOK_INSTRUCTIONS
+        .formatted(address.orElse(gateway), connection.key().org(), secrets.getFirst().reveal())
+        .lines()
+        .forEach(connection.terminal()::print);
+    if (address.isEmpty()) {
+      connection
+          .terminal()
+          .print(
+              "GitHub needs a public HTTPS proxy for %s. Name it with --url.".formatted(gateway));
+    }
+    return ExitCode.OK;
+  }
+
   /**
    * Lets a subclass connect GitHub with an API token instead of a GitHub App. It is called only if
    * a token is known, no App exists yet, and {@code --url} is not given. Returns the exit code, or
@@ -151,6 +204,7 @@ public class ConnectGitHubCommand extends InstallationCommand {
         The gateway listens at %s. GitHub is not connected yet.
         Give the gateway a public HTTPS address, with a proxy or a tunnel. Then run this command again with
           --url https://THAT-ADDRESS
+        To add a webhook by hand instead of an App, run it with --webhook.
         """;
   }
 

@@ -13,6 +13,7 @@ import dev.hookline.provider.custom.SourceDescription;
 import dev.hookline.provider.gitea.GiteaServerFile;
 import dev.hookline.secrets.OrganisationConfig;
 import dev.hookline.secrets.WebhookSecret;
+import dev.hookline.tables.typed.ModelFiles;
 import java.io.IOException;
 import java.net.URI;
 import java.util.Base64;
@@ -22,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -42,6 +44,8 @@ public abstract class ConnectSecretCommand extends InstallationCommand {
       paramLabel = "ORG",
       description = "The organisation in Hookline, such as my-company.")
   private String org;
+
+  @Mixin private DefaultTables tables = new DefaultTables();
 
   @Option(
       names = "--url",
@@ -111,6 +115,9 @@ public abstract class ConnectSecretCommand extends InstallationCommand {
     return object();
   }
 
+  /** Lets a subclass add the columns whose paths depend on the sender's site. */
+  protected void extendTables(ConnectSession connection, DefaultTables tables) throws IOException {}
+
   @Override
   public Integer call() throws IOException, InterruptedException {
     // Validate the description and the secrets before storing them, because invalid ones would
@@ -159,6 +166,8 @@ public abstract class ConnectSecretCommand extends InstallationCommand {
       terminal.print(
           "Secrets stored: %s. 'hookline status --all' shows when each last matched."
               .formatted(secrets.size()));
+      tables.add(connection, context.home(), ModelFiles::textOf);
+      extendTables(connection, tables);
       return ExitCode.OK;
     }
   }
@@ -222,7 +231,8 @@ public abstract class ConnectSecretCommand extends InstallationCommand {
           As an administrator of Jira, open System > WebHooks > Create.
             URL      {url}/webhooks/jira/{org}
             Secret   {secret}
-            Events   issue created, updated and deleted; comment created
+            Events   created, updated and deleted of Issue, Comment and Worklog;
+                     all events of Sprint and Version
             Leave "Exclude body" off.
           """);
     }

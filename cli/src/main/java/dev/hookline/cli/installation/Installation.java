@@ -27,6 +27,7 @@ import dev.hookline.outbox.OutboxConfig;
 import dev.hookline.outbox.OutboxEvents;
 import dev.hookline.panels.SqlEditor;
 import dev.hookline.schema.MigrationSettings;
+import dev.hookline.schema.WorkDatabase;
 import dev.hookline.secrets.ConnectedSecrets;
 import dev.hookline.secrets.OrganisationConfig;
 import dev.hookline.status.Component;
@@ -95,6 +96,7 @@ public record Installation(
    *     payloads
    * @param jobPassword the password of {@code hookline_job}, needed to create that user
    * @param writerPassword the password of {@code hookline_writer}, for the commands that write
+   * @param builderPassword the password of {@code hookline_builder}, who cannot log in without one
    * @param migrationUser the user that runs the migrations and may create users
    * @param migrationPassword that user's password
    * @param cluster the name of a single-shard cluster on which the migrations create replicated
@@ -107,6 +109,7 @@ public record Installation(
       Optional<Secret> auditorPassword,
       Optional<Secret> jobPassword,
       Optional<Secret> writerPassword,
+      Optional<Secret> builderPassword,
       @Setting(MigrationSettings.MIGRATION) String migrationUser,
       Optional<Secret> migrationPassword,
       Optional<String> cluster) {}
@@ -154,6 +157,14 @@ public record Installation(
         .auditorPassword
         .map(password -> client(ClickHouseConfig.AUDITOR, password))
         .orElseGet(this::analyst);
+  }
+
+  /** Returns a client for the builder user in the work database, if its password is set. */
+  public Optional<ClickHouseClient> builder() {
+    return clickhouse
+        .builderPassword
+        .map(password -> client(WorkDatabase.BUILDER, password))
+        .map(client -> client.withDatabase(WorkDatabase.nameFor(clickhouse.database)));
   }
 
   /** Returns the admin URL of the first gateway, for reading what is the same on all gateways. */
@@ -285,17 +296,28 @@ public record Installation(
    * @return false if an error was reported
    */
   public boolean applyTables(Consumer<String> report) {
-    return migrationClient()
-        .map(
-            client ->
-                new UserTableMigrator(client, report)
-                    .apply(tableFolders(), clickhouse.cluster.orElse("")))
-        .orElse(true);
+    boolean isApplied =
+        migrationClient()
+            .map(
+                client ->
+                    new UserTableMigrator(client, report)
+                        .apply(tableFolders(), clickhouse.cluster.orElse("")))
+            .orElse(true);
+    builder().map(WorkDatabase::updateViews).ifPresent(lines -> lines.forEach(report));
+    return isApplied;
   }
 
   /** Returns the directories of the tables' files, of which the last takes precedence. */
   public List<Path> tableFolders() {
-    return Stream.concat(shippedTables.stream(), Stream.of(tables)).distinct().toList();
+    return Stream.of(shippedTables, connectedTables(), Optional.of(tables))
+        .flatMap(Optional::stream)
+        .distinct()
+        .toList();
+  }
+
+  /** Returns where commands add the files of tables if {@link #tables} is read-only. */
+  public Optional<Path> connectedTables() {
+    return connectionStore.map(store -> store.resolve("tables"));
   }
 
   /** Returns a ClickHouse client for the migration user, or empty if its password is not set. */

@@ -13,9 +13,11 @@ import dev.hookline.maintenance.erasure.RowRewrite;
 import dev.hookline.schema.MigrationReport;
 import dev.hookline.schema.MigrationSettings;
 import dev.hookline.schema.Migrator;
+import dev.hookline.schema.WorkDatabase;
 import dev.hookline.status.Completeness;
 import dev.hookline.status.RebuildRequest;
 import dev.hookline.status.RecoveryState;
+import dev.hookline.tables.UserTableMigrator;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -48,16 +50,17 @@ public final class InstallationMigrator {
     completeErasures(installation);
     MigrationReport report =
         new Migrator(installation.migration()).migrate(() -> topicId(installation));
-    Stream.concat(report.applied().stream(), report.appliedViews().stream())
-        .forEach(file -> done.add("applied " + file + " to " + report.database()));
-    for (String view : report.droppedViews()) {
-      done.add("dropped the view " + view + ", which this release does not have");
-    }
+    done.addAll(changes(report));
     if (!report.denied().isEmpty()) {
       done.add(
           "the migration's user may not run these statements; ask an administrator to run them, or to run 'hookline migrate':");
       report.denied().forEach(statement -> done.add(statement + ";"));
     }
+    installation
+        .clickhouse()
+        .builderPassword()
+        .ifPresent(
+            secret -> done.addAll(WorkDatabase.open(installation.migration(), secret.reveal())));
     if (installation.sync()) {
       int tables = TableSync.apply(migrationClient(installation));
       if (tables > 0) {
@@ -74,6 +77,29 @@ public final class InstallationMigrator {
     requireSamePrefix(installation);
     done.addAll(TopicSetup.apply(installation.kafka(), installation.sync()));
     return new Result(done, report.isNewDatabase());
+  }
+
+  /**
+   * Reports the changes of the schema and of the users' tables, without making them.
+   *
+   * @return false if a file would be refused
+   */
+  public static boolean dryRun(Installation installation, Consumer<String> report) {
+    MigrationSettings settings = installation.migration();
+    List<String> changes = changes(new Migrator(settings).dryRun());
+    changes.forEach(report);
+    return new UserTableMigrator(installation.migrationClient().orElseThrow(), report)
+        .dryRun(installation.tableFolders(), settings.cluster(), !changes.isEmpty());
+  }
+
+  private static List<String> changes(MigrationReport report) {
+    List<String> done = new ArrayList<>();
+    Stream.concat(report.applied().stream(), report.appliedViews().stream())
+        .forEach(file -> done.add("applied " + file + " to " + report.database()));
+    for (String view : report.droppedViews()) {
+      done.add("dropped the view " + view + ", which this release does not have");
+    }
+    return done;
   }
 
   /** Logs how many stored payloads have a credential, if any has. Call it after {@link #apply}. */

@@ -134,7 +134,9 @@ final class CellConverter {
   }
 
   List<String> convert(List<String> cells) {
-    return map(cells, this::convert);
+    return names.isEmpty()
+        ? cells.stream().map(CellConverter::strip).toList()
+        : map(cells, this::convert);
   }
 
   private String convert(String name, String padded) {

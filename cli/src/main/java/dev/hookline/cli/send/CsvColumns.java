@@ -61,7 +61,7 @@ final class CsvColumns {
   }
 
   /** Where two files were joined, a byte order mark keeps the parser from removing the quotes. */
-  private static List<String> namesIn(List<String> cells) {
+  static List<String> namesIn(List<String> cells) {
     return cells.stream().map(name -> AROUND_NAME.matcher(name).replaceAll("$1")).toList();
   }
 

@@ -26,7 +26,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** Creates deliveries from a file or from GitHub's public examples. */
-final class DeliverySource {
+public final class DeliverySource {
 
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final Duration EVENT_AGE = Duration.ofMinutes(1);
@@ -35,7 +35,7 @@ final class DeliverySource {
   private final Provider provider;
   private final String org;
 
-  DeliverySource(Provider provider, String org) {
+  public DeliverySource(Provider provider, String org) {
     this.provider = provider;
     this.org = org;
   }
@@ -47,7 +47,12 @@ final class DeliverySource {
   OutgoingDelivery file(
       Path file, @Nullable String eventType, @Nullable String deliveryId, String secret)
       throws IOException {
-    byte[] body = Files.readAllBytes(file);
+    return of(Files.readAllBytes(file), eventType, deliveryId, secret);
+  }
+
+  /** Like {@link #file}, for a body that is in memory. */
+  public OutgoingDelivery of(
+      byte[] body, @Nullable String eventType, @Nullable String deliveryId, String secret) {
     String type = eventType == null ? eventTypeIn(body) : eventType;
     // Otherwise a reader of the id could test a guess at a value that the source hides.
     String salt = provider.description().hiddenPaths().isEmpty() ? "" : secret;

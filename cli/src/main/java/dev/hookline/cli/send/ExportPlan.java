@@ -35,8 +35,10 @@ final class ExportPlan {
   enum Mode {
     /** It keeps the whole file from being sent. */
     REFUSE,
-    /** It is sent as a revision. */
+    /** It is sent as a revision, but keeps the file from being sent if its time is older. */
     UPDATE,
+    /** It is sent as a revision, whatever its time. */
+    UPDATE_OLDER,
     /** It is not looked for. */
     NO_COMPARE
   }
@@ -50,6 +52,7 @@ final class ExportPlan {
   private final BitSet stored = new BitSet();
   private final BitSet repeats = new BitSet();
   private final BitSet changed = new BitSet();
+  private final BitSet older = new BitSet();
   private final List<String> problems = new ArrayList<>();
   private final List<String> notes = new ArrayList<>();
   private int rows;
@@ -62,7 +65,7 @@ final class ExportPlan {
   private long[] times = new long[0];
 
   ExportPlan(ExportCheck check, StoredRows storedRows, SendFilter filter, Mode mode) {
-    if (mode == Mode.UPDATE && !check.hasIds()) {
+    if ((mode == Mode.UPDATE || mode == Mode.UPDATE_OLDER) && !check.hasIds()) {
       throw HooklineException.error(
           "--update needs a source with 'id', which tells whose state a row is; connect such a description under another name, and load the file there");
     }
@@ -86,7 +89,7 @@ final class ExportPlan {
     index.join(check.hasIds() ? this::decideById : this::decideByOccurrence);
     filter.flush();
     problems.addAll(filter.problems());
-    filter.removeFrom(stored, repeats, changed);
+    filter.removeFrom(stored, repeats, changed, older);
     if (mode == Mode.REFUSE && !check.hasIds()) {
       findReplacedRows(index);
     } else if (mode == Mode.REFUSE && !changed.isEmpty()) {
@@ -97,6 +100,15 @@ final class ExportPlan {
       problems.add(
           "%d of %d rows changed since they were loaded; if this file is the newer one, pass --update to make them the newest states of their objects. With an older file, that would undo later changes"
               .formatted(changed.cardinality(), rows));
+    } else if (mode == Mode.UPDATE && !older.isEmpty()) {
+      for (Row row : firstRows(index, row -> older.get(row.line()))) {
+        problems.add(
+            "line %d: the id '%s' is stored with a later time than %s"
+                .formatted(row.line(), row.id(), Instant.ofEpochMilli(row.time())));
+      }
+      problems.add(
+          "%d of %d rows are older than their stored states, so this file would undo later changes; load a newer export. If this is the newest one, and the times were corrected, add --allow-older"
+              .formatted(older.cardinality(), rows));
     }
     return problems;
   }
@@ -153,6 +165,9 @@ final class ExportPlan {
     changed.set(row.line());
     setNumber(row.line(), number);
     boolean liesAhead = row.time() > System.currentTimeMillis();
+    // Each earlier revision may have added a millisecond to its own time.
+    older.set(
+        row.line(), !liesAhead && row.time() != 0 && row.time() <= latestTime - previous.number());
     if (liesAhead || (row.time() != 0 && row.time() <= latestTime)) {
       times = row.line() < times.length ? times : Arrays.copyOf(times, numbers.length);
       times[row.line()] = Math.max(latestTime, liesAhead ? previous.receivedAt() : 0) + 1;

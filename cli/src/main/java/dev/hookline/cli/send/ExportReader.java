@@ -176,7 +176,12 @@ final class ExportReader {
         nextLine()) {
       try {
         if (!row.isBlank()) {
-          rows.accept(line, row.strip().getBytes(UTF_8), List::of);
+          String written = row.strip();
+          String sorted = SortedJson.of(written);
+          rows.accept(
+              line,
+              sorted.getBytes(UTF_8),
+              () -> sorted.equals(written) ? List.of() : List.of(written.getBytes(UTF_8)));
         }
       } catch (BadRow e) {
         add(e.getMessage());
@@ -198,6 +203,7 @@ final class ExportReader {
             .get()
             .parse(text);
     CsvColumns columns = null;
+    TitleCheck title = new TitleCheck(0, /* isHeader= */ true);
     for (Iterator<CSVRecord> records = parser.iterator();
         problems.size() < MAX_PROBLEMS && records.hasNext(); ) {
       List<String> cells = records.next().toList();
@@ -205,9 +211,11 @@ final class ExportReader {
       if (!isEmpty && columns == null) {
         columns = new CsvColumns(cells, line, separator, source, listColumns);
         header = columns.names();
+        title = new TitleCheck(header.size(), header.stream().anyMatch(this::isOfSource));
       } else if (!isEmpty && !columns.isHeader(cells)) {
         try {
           columns.validate(cells);
+          title.add(line, cells);
           rows.accept(columns, cells);
         } catch (BadRow e) {
           add(e.getMessage() + (problems.isEmpty() ? ". " + columns.describe() : ""));
@@ -216,6 +224,11 @@ final class ExportReader {
       rowCharacters = 0;
       line = firstLine + parser.getCurrentLineNumber();
     }
+    title.requireNoTitle();
+  }
+
+  private boolean isOfSource(String column) {
+    return source.isIdOrTypeField(column) || source.isTimeField(column);
   }
 
   private static String peek(BufferedReader text) throws IOException {

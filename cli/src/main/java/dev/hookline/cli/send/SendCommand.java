@@ -147,6 +147,12 @@ public final class SendCommand extends ContextCommand implements Callable<Intege
   private boolean update;
 
   @Option(
+      names = "--allow-older",
+      description =
+          "With --update, also store a row whose time is before that of its stored state.")
+  private boolean allowOlder;
+
+  @Option(
       names = "--no-compare",
       description = "Do not look for changed rows in an export, which needs only the gateway.")
   private boolean noCompare;
@@ -272,7 +278,9 @@ public final class SendCommand extends ContextCommand implements Callable<Intege
     if (update && noCompare) {
       throw HooklineException.error("pass only one of --update and --no-compare");
     } else if (update) {
-      return ExportPlan.Mode.UPDATE;
+      return allowOlder ? ExportPlan.Mode.UPDATE_OLDER : ExportPlan.Mode.UPDATE;
+    } else if (allowOlder) {
+      throw HooklineException.error("--allow-older needs --update");
     }
     return noCompare ? ExportPlan.Mode.NO_COMPARE : ExportPlan.Mode.REFUSE;
   }

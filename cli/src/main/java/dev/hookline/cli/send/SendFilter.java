@@ -151,7 +151,7 @@ final class SendFilter {
     if (!duplicates.isEmpty()) {
       terminal.log(
           describe(duplicates, unit)
-              + " already stored, with cells that were converted then and would now stay as they are");
+              + " already stored in another spelling, such as with converted cells or unsorted keys");
     }
   }
 

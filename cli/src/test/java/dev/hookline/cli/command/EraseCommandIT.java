@@ -54,6 +54,20 @@ class EraseCommandIT {
   }
 
   @Test
+  void failsWhileATableOfTheBuilderKeepsTheName() {
+    String work = database.writer().database() + "_work";
+    database.run("CREATE DATABASE IF NOT EXISTS " + work);
+    database.run("CREATE TABLE " + work + ".counts ORDER BY () AS SELECT map('ada', 1) AS pushes");
+
+    CommandRun run = installation.run("erase", "ada", "--yes");
+    assertThat(run.exitCode()).isEqualTo(2);
+    assertThat(run.err()).contains("counts.pushes");
+
+    database.run("DROP DATABASE " + work);
+    assertThat(installation.run("erase", "ada", "--yes").exitCode()).isZero();
+  }
+
+  @Test
   void erasesOnlyWithConsent() throws Exception {
     ClickHouseClient writer = database.writer();
     String push =

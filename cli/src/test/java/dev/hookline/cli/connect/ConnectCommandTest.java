@@ -159,6 +159,31 @@ class ConnectCommandTest {
   }
 
   @Test
+  void aWebhookByHandGetsASecretThatALaterAppLeavesValid() throws Exception {
+    CommandRun first = connect("github", "Acme", "--webhook", "--url", "https://hooks.example.org");
+    Secret secret = store().webhook(KEY).orElseThrow().secrets().getFirst();
+
+    assertThat(first.exitCode()).as(first.err()).isEqualTo(ExitCode.OK);
+    assertThat(first.out())
+        .contains("https://hooks.example.org/webhooks/github/acme", secret.reveal());
+    assertThat(connect("github", "acme", "--webhook").out()).contains(secret.reveal());
+    assertThat(connect("github", "acme", "--webhook", "--code", "abc").err()).contains("--code");
+    assertThat(github.manifests).isEmpty();
+
+    createApp();
+    assertThat(store().webhook(KEY).orElseThrow().secrets()).contains(secret);
+  }
+
+  @Test
+  void theSendersAreAskedForTheEventsOfTheQuestions() {
+    assertThat(manifest.json(NOWHERE).toString())
+        .contains(
+            "workflow_job", "dependabot_alert", "branch_protection_rule", "repository_ruleset")
+        .contains("\"vulnerability_alerts\":\"read\"", "\"administration\":\"read\"");
+    assertThat(connect("jira", "acme").out()).contains("Issue", "Worklog", "Sprint", "Version");
+  }
+
+  @Test
   void aWritableMountGetsTheFileAndACopyKeepsItsTime(@TempDir Path mount) throws IOException {
     ConnectionStore.Key key = new ConnectionStore.Key("acme", "jira");
     ConnectionStore mounted = new ConnectionStore(mount);

@@ -185,6 +185,12 @@ class InstallationMigratorIT {
     Map<String, String> environment = environment("tables.");
     environment.put("HOOKLINE_INSTALLATION", file.toString());
 
+    CommandRun dryRun = CommandRun.of(home, environment, "migrate", "--dry-run");
+    assertThat(dryRun.exitCode()).as(dryRun.err()).isEqualTo(ExitCode.CHECK_FAILED);
+    assertThat(dryRun.out()).contains("(dry run) applied views/v_events.sql", "bad.yaml");
+    assertThatThrownBy(() -> Installations.of(environment).analyst().execute(Sql.of("SELECT 1")))
+        .hasMessageContaining("UNKNOWN_DATABASE");
+
     CommandRun strict = CommandRun.of(home, environment, "migrate");
     assertThat(strict.exitCode()).as(strict.err()).isEqualTo(ExitCode.CHECK_FAILED);
     assertThat(strict.out()).contains("bad.yaml");
@@ -211,6 +217,8 @@ class InstallationMigratorIT {
     Path table = Files.createDirectory(home.resolve("tables")).resolve("bad.yaml");
     Files.writeString(table, "source: shop");
 
+    assertThat(CommandRun.of(home, environment, "migrate", "--dry-run").exitCode())
+        .isEqualTo(ExitCode.CHECK_FAILED);
     CommandRun refused = CommandRun.of(home, environment, "migrate", "--ignore-table-errors");
     assertThat(refused.exitCode()).as(refused.err()).isEqualTo(ExitCode.ERROR);
     assertThat(refused.err()).contains("bad.yaml", "nothing was changed");

@@ -40,6 +40,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests what {@code hookline send} does with events that are deleted or already stored. */
 class SendCommandIT {
@@ -136,7 +138,11 @@ class SendCommandIT {
 
   /** Loads a file, stores what was sent as the gateway and the job would, and expects success. */
   private String load(String text, String... options) throws IOException {
-    CommandRun run = send("a.csv", text, options);
+    return loadFile("a.csv", text, options);
+  }
+
+  private String loadFile(String name, String text, String... options) throws IOException {
+    CommandRun run = send(name, text, options);
     assertThat(run.exitCode()).as(run.err()).isZero();
     EventLoader events = database.events();
     for (String row : sent().subList(storedRequests, sent().size())) {
@@ -305,16 +311,55 @@ class SendCommandIT {
         List.of(
             file.formatted(NEW, "signed"),
             file.formatted(NEW, "offer"),
-            file.formatted(OLD, "signed"))) {
+            file.formatted(NEW, "signed"))) {
       assertThat(load(state, "--update")).isEqualTo("1 accepted, 1 duplicates");
       assertThat(load(state, "--update")).isEqualTo("0 accepted, 2 duplicates");
     }
-    assertThat(load(file.formatted(OLD, "signed"))).isEqualTo("0 accepted, 2 duplicates");
+    assertThat(load(file.formatted(NEW, "signed"))).isEqualTo("0 accepted, 2 duplicates");
     assertThat(refusal(file.formatted(NEW, "offer"))).contains("'71'");
     assertThat(
             database.lines(
                 "SELECT concat(JSONExtractString(payload, 'stage'), right(toString(event_time), 4)) FROM normalized_events WHERE event_id LIKE '71%' ORDER BY event_time"))
         .containsExactly("offer.000", "signed.001", "offer.002", "signed.003");
+  }
+
+  @Test
+  void anOlderExportDoesNotUndoLaterChanges() throws IOException {
+    String older = "id,at,stage\n1,%s,offer\n2,%1$s,offer".formatted(OLD);
+    load(older);
+    load("id,at,stage\n1,%s,signed\n2,%s,lost".formatted(NEW, OLD), "--update");
+
+    assertThat(refusal(older, "--update"))
+        .contains("line 2: the id '1'", "1 of 2 rows are older", "--allow-older")
+        .doesNotContain("line 3");
+
+    assertThat(load(older, "--update", "--allow-older")).isEqualTo("2 accepted, 0 duplicates");
+    assertThat(load(older, "--update")).isEqualTo("0 accepted, 2 duplicates");
+    assertThat(
+            database.lines(
+                "SELECT argMax(JSONExtractString(payload, 'stage'), event_time) FROM normalized_events GROUP BY left(event_id, 1)"))
+        .containsExactly("offer", "offer");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"each: ., id: id", "each: ."})
+  void anotherOrderOfKeysIsNoChange(String source) throws IOException {
+    describe(source);
+    String row = "{\"id\":1,\"x\":[{\"a\":1.10,\"b\":\"é\\\"\"},1e400]}";
+    String reordered = "{\"x\": [{\"b\": \"é\\\"\", \"a\": 1.10}, 1e400], \"id\": 1}";
+
+    assertThat(loadFile("a.jsonl", reordered)).isEqualTo("1 accepted, 0 duplicates");
+    assertThat(loadFile("a.jsonl", row)).isEqualTo("0 accepted, 1 duplicates");
+    assertThat(sent()).containsExactly(row);
+  }
+
+  @Test
+  void aLineThatIsStoredWithUnsortedKeysIsADuplicate() throws IOException {
+    describe("each: .");
+    String row = "{\"b\": 1, \"a\": 2}";
+    store(ContentHash.ofEvent("event", row.getBytes(UTF_8)));
+
+    assertThat(loadFile("a.jsonl", row)).isEqualTo("0 accepted, 1 duplicates");
   }
 
   @Test

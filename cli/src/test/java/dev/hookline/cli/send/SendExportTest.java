@@ -171,6 +171,35 @@ class SendExportTest {
     assertThat(bodies()).isEmpty();
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "Sales,Q1 2026;item,price;Cup,80;Mug,95.5",
+        "Sales,Sales;item,day;Cup,2026-03-04T09:00:00Z;Mug,;Pot,2026-03-05T09:00:00Z",
+        "Report,Buyers;Author,Ann;name,contact;Bo,b@example.org;Cy,c@example.org;Di,d@example.org"
+      })
+  void aTitleThatFillsEveryColumnIsRefused(String lines) throws IOException {
+    describe("each: .");
+    CommandRun run = send("a.csv", lines.replace(';', '\n'));
+    assertThat(run.err()).containsPattern("line [23] looks like the header.*title");
+    assertThat(run.exitCode()).isEqualTo(1);
+    assertThat(bodies()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "item,price;Cup,n/a;Mug,95;Pot,80",
+        "item,price;Mug,95;Cup,free;Pot,80",
+        "ref,owner;main,Ann;v1,Bo;v2,Cy",
+        "setting,value;mode,fast;retries,3"
+      })
+  void aTextInTheFirstRowIsNoHeader(String lines) throws IOException {
+    describe("each: .");
+    CommandRun run = send("a.csv", lines.replace(';', '\n'));
+    assertThat(run.exitCode()).as(run.err()).isZero();
+  }
+
   @Test
   void aLineThatIsNoObjectOrIsTooLongIsNamed() throws IOException {
     assertThat(send("a.jsonl", JSON + "[]\n{\n" + "x".repeat(9 << 20)).err())

@@ -13,6 +13,7 @@ public final class FeedReader {
   private final ClickHouseClient client;
   private final Supplier<FeedPosition> shared;
   private FeedPosition lastShared = FeedPosition.START;
+  private long refreshStartNanos = System.nanoTime();
   private volatile FeedPosition latest = FeedPosition.START;
 
   /** Creates an instance, without contacting ClickHouse. */
@@ -32,10 +33,17 @@ public final class FeedReader {
     return latest;
   }
 
-  /** Reads a position that covers all writes so far. */
-  public synchronized FeedPosition refresh() {
-    latest = FeedPosition.read(client);
-    return latest;
+  /** Returns a position that covers all writes so far. Callers that wait together share a read. */
+  public FeedPosition refresh() {
+    long calledNanos = System.nanoTime();
+    synchronized (this) {
+      if (refreshStartNanos - calledNanos <= 0) {
+        long start = System.nanoTime();
+        latest = FeedPosition.read(client);
+        refreshStartNanos = start;
+      }
+      return latest;
+    }
   }
 
   /** Returns the latest position, without a query. */

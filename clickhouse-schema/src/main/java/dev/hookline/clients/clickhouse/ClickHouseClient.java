@@ -30,6 +30,7 @@ import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.apache.hc.client5.http.classic.methods.HttpPost;
 import org.apache.hc.core5.http.HttpEntity;
 import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
@@ -45,6 +46,12 @@ public final class ClickHouseClient {
 
   /** The maximum number of rows in a result of {@link #query}, which fails if there are more. */
   public static final int MAX_ROWS = 10_000;
+
+  /**
+   * Starts the name of a database that {@code hookline check} creates on another's server. Its
+   * views run as their creator, because Hookline's users are absent there or serve an installation.
+   */
+  public static final String SCRATCH_PREFIX = "hookline_check_";
 
   private static final int MAX_RESULT_BYTES = 4 << 20;
   private static final int MAX_ERROR_BYTES = 4_000;
@@ -77,8 +84,12 @@ public final class ClickHouseClient {
   private final Duration timeout;
   private final Map<String, String> commonSettings;
   private final boolean hasServerTimeout;
-  private final Optional<List<String>> privateStrings;
+  private final Optional<ExternalTable> table;
+  private final UnaryOperator<String> rewrite;
   private final Semaphore querySlots = new Semaphore(MAX_CONCURRENT_QUERIES, true);
+
+  @SuppressWarnings("ArrayRecordComponent") // it is never compared or handed out
+  private record ExternalTable(String name, String structure, String format, byte[] rows) {}
 
   /** Reads exactly one row of a result in RowBinary. */
   public interface BinaryRowReader {
@@ -106,7 +117,8 @@ public final class ClickHouseClient {
         timeout,
         Map.of(),
         /* hasServerTimeout= */ false,
-        Optional.empty());
+        Optional.empty(),
+        UnaryOperator.identity());
   }
 
   private ClickHouseClient(
@@ -117,8 +129,10 @@ public final class ClickHouseClient {
       Duration timeout,
       Map<String, String> commonSettings,
       boolean hasServerTimeout,
-      Optional<List<String>> privateStrings) {
-    this.privateStrings = privateStrings;
+      Optional<ExternalTable> table,
+      UnaryOperator<String> rewrite) {
+    this.rewrite = rewrite;
+    this.table = table;
     this.hasServerTimeout = hasServerTimeout;
     this.commonSettings = commonSettings;
     this.url = url;
@@ -131,7 +145,7 @@ public final class ClickHouseClient {
   /** Returns a copy of this client in which each statement has the given timeout. */
   public ClickHouseClient withTimeout(Duration timeout) {
     return new ClickHouseClient(
-        url, user, password, database, timeout, commonSettings, hasServerTimeout, privateStrings);
+        url, user, password, database, timeout, commonSettings, hasServerTimeout, table, rewrite);
   }
 
   /**
@@ -147,7 +161,8 @@ public final class ClickHouseClient {
         timeout,
         commonSettings,
         /* hasServerTimeout= */ true,
-        privateStrings);
+        table,
+        rewrite);
   }
 
   /**
@@ -159,7 +174,7 @@ public final class ClickHouseClient {
     all.keySet().retainAll(List.of("log_comment"));
     all.putAll(settings);
     return new ClickHouseClient(
-        url, user, password, database, timeout, all, hasServerTimeout, privateStrings);
+        url, user, password, database, timeout, all, hasServerTimeout, table, rewrite);
   }
 
   /** Returns a copy of this client that also sends this query setting with every statement. */
@@ -185,6 +200,16 @@ public final class ClickHouseClient {
    * reads them as an array with {@code (SELECT strings FROM private)}.
    */
   public ClickHouseClient withPrivate(List<String> strings) {
+    byte[] row = JSON.valueToTree(List.of(strings)).toString().getBytes(UTF_8);
+    return withTable("private", "strings Array(String)", "JSONCompactEachRow", row);
+  }
+
+  /**
+   * Returns a copy that sends an external table with each query.
+   *
+   * @param structure such as {@code id Int64, name String}
+   */
+  public ClickHouseClient withTable(String name, String structure, String format, byte[] rows) {
     return new ClickHouseClient(
         url,
         user,
@@ -193,7 +218,20 @@ public final class ClickHouseClient {
         timeout,
         commonSettings,
         hasServerTimeout,
-        Optional.of(strings));
+        Optional.of(new ExternalTable(name, structure, format, rows)),
+        rewrite);
+  }
+
+  /** Returns a copy of this client whose statements run in another database. */
+  public ClickHouseClient withDatabase(String name) {
+    return new ClickHouseClient(
+        url, user, password, name, timeout, commonSettings, hasServerTimeout, table, rewrite);
+  }
+
+  /** Returns a copy that passes the text of each statement through a function. */
+  public ClickHouseClient withRewrite(UnaryOperator<String> rewrite) {
+    return new ClickHouseClient(
+        url, user, password, database, timeout, commonSettings, hasServerTimeout, table, rewrite);
   }
 
   public URI url() {
@@ -382,18 +420,23 @@ public final class ClickHouseClient {
     }
   }
 
-  private Http.StreamedResponse post(Sql sql, String format, Map<String, String> settings) {
-    if (privateStrings.isPresent()) {
+  private Http.StreamedResponse post(Sql given, String format, Map<String, String> settings) {
+    Sql sql = new Sql(rewrite.apply(given.text()), given.parameters());
+    if (table.isPresent()) {
+      String name = table.get().name;
       Map<String, String> arguments = new HashMap<>(settings);
-      arguments.put("private_structure", "strings Array(String)");
-      arguments.put("private_format", "JSONCompactEachRow");
-      byte[] row = JSON.valueToTree(List.of(privateStrings.get())).toString().getBytes(UTF_8);
-      HttpEntity table =
-          sql.toForm().addBinaryBody("private", row, DEFAULT_BINARY, "private").build();
-      return post(table, format, arguments);
+      arguments.put(name + "_structure", table.get().structure);
+      arguments.put(name + "_format", table.get().format);
+      HttpEntity form =
+          sql.toForm().addBinaryBody(name, table.get().rows, DEFAULT_BINARY, name).build();
+      return post(form, format, arguments);
     }
+    String text =
+        database.startsWith(SCRATCH_PREFIX)
+            ? sql.text().replaceFirst("DEFINER = hookline_\\w+", "DEFINER = CURRENT_USER")
+            : sql.text();
     HttpEntity body =
-        sql.parameters().isEmpty() ? new StringEntity(sql.text(), UTF_8) : sql.toForm().build();
+        sql.parameters().isEmpty() ? new StringEntity(text, UTF_8) : sql.toForm().build();
     return post(body, format, settings);
   }
 
@@ -414,7 +457,7 @@ public final class ClickHouseClient {
     arguments.put("buffer_size", Integer.toString(MAX_RESULT_BYTES));
     // Otherwise an abandoned read-only query would keep writing temporary files.
     arguments.put("cancel_http_readonly_queries_on_client_close", "1");
-    arguments.put("database", database);
+    arguments.putIfAbsent("database", database);
     arguments.put("default_format", format);
     StringJoiner uri = new StringJoiner("&", url + "/?", "");
     arguments.forEach(

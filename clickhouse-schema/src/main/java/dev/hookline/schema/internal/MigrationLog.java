@@ -5,10 +5,12 @@ import dev.hookline.schema.LogEntry;
 import dev.hookline.schema.Migration;
 import dev.hookline.schema.MigrationException;
 import dev.hookline.schema.Schema;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** The table in which a schema records its applied files and their checksums. */
 public final class MigrationLog {
@@ -16,6 +18,9 @@ public final class MigrationLog {
   private final MigrationClient client;
   private final Schema schema;
   private final String database;
+
+  /** What a dry run has added. */
+  private final List<LogEntry> planned = new ArrayList<>();
 
   /** Creates a log that has not contacted the server yet. */
   public MigrationLog(MigrationClient client, Schema schema, String database) {
@@ -34,7 +39,7 @@ public final class MigrationLog {
     // The first migration is recorded before the events' table is created. Another process may be
     // migrating, so the log is read second.
     boolean hasEvents = engine(client, "normalized_events").isPresent();
-    List<LogEntry> entries = read();
+    List<LogEntry> entries = Stream.concat(read().stream(), planned.stream()).toList();
     List<Integer> versions = entries.stream().map(LogEntry::version).toList();
     if (!schema.name().equals(Schema.PIPELINE)) {
       validate(entries);
@@ -60,6 +65,10 @@ public final class MigrationLog {
 
   /** Records a migration after its last statement. */
   public void add(Migration migration) {
+    if (client.isDryRun()) {
+      planned.add(new LogEntry(migration.version(), migration.name(), migration.checksum()));
+      return;
+    }
     Sql insert =
         Sql.of(
                 """

@@ -14,8 +14,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Makes the views of a database match their files.
@@ -25,7 +23,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class ViewMigrator {
 
-  private static final Logger LOG = LoggerFactory.getLogger(ViewMigrator.class);
   private static final Duration READERS_TIMEOUT = Duration.ofSeconds(30);
 
   private final MigrationClient client;
@@ -60,6 +57,7 @@ public final class ViewMigrator {
     // The checksum of a view covers what it reads: the columns of a table, or the checksum of a
     // view.
     Map<String, Object> definitions = new HashMap<>(columns);
+    definitions.keySet().removeIf(client::hasSkippedColumnsOf);
     List<String> applied = new ArrayList<>();
     for (View file : views) {
       View view = file.withColumnsFrom(columns);
@@ -70,7 +68,7 @@ public final class ViewMigrator {
       if (!installed.get(view.name()).comment().equals(comment)) {
         install(view, template.text("comment", comment), installed.exists(view.name()));
         applied.add(view.path());
-        LOG.info("Applied {}", view.path());
+        client.logApplied(view.path());
       }
     }
     return applied;
@@ -87,9 +85,10 @@ public final class ViewMigrator {
     List<String> obsolete = new ArrayList<>();
     for (Schema schema : schemas) {
       obsolete.addAll(installed.viewsOf(schema));
-      schema.views().forEach(view -> obsolete.remove(view.name()));
     }
-    if (!obsolete.isEmpty()) {
+    // In a dry run, a view that moves to another schema still has the comment of the earlier one.
+    schemas.forEach(schema -> schema.views().forEach(view -> obsolete.remove(view.name())));
+    if (!obsolete.isEmpty() && !client.isDryRun()) {
       awaitReaders();
       obsolete.forEach(this::drop);
     }

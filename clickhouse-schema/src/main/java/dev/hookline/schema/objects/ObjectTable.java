@@ -132,6 +132,8 @@ public final class ObjectTable {
   private static String parameterType(ObjectType.Column column) {
     if (column.type() == Instant.class) {
       return "DateTime64(3, 'UTC')";
+    } else if (column.type() == boolean.class) {
+      return "Bool";
     }
     return column.type() == long.class ? "UInt64" : "String";
   }

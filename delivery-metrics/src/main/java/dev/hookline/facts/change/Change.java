@@ -37,7 +37,7 @@ public record Change(
     NONE,
     /** It has the number of a known pull request. */
     KNOWN,
-    /** No event says what the number is, so the commit may be the squash of a pull request. */
+    /** The commit may be the squash of a pull request that no event has shown. */
     UNSEEN
   }
 
@@ -69,6 +69,7 @@ public record Change(
    */
   public boolean isDirectRevertOfRequest() {
     return namedRequest != NamedRequest.NONE
+        && !isFromClone()
         && !commits.get(0).mentions().revertedTitle().isEmpty();
   }
 

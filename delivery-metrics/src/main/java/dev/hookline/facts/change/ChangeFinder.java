@@ -3,6 +3,7 @@ package dev.hookline.facts.change;
 import dev.hookline.facts.change.Change.NamedRequest;
 import dev.hookline.facts.graph.BranchLog;
 import dev.hookline.facts.graph.BranchPush;
+import dev.hookline.facts.graph.CloneObjects;
 import dev.hookline.facts.graph.History;
 import dev.hookline.facts.graph.PullRequestHistory;
 import dev.hookline.facts.graph.PushLog;
@@ -10,16 +11,27 @@ import dev.hookline.facts.incremental.Index;
 import dev.hookline.facts.incremental.Relation;
 import dev.hookline.model.Commit;
 import dev.hookline.model.Issue;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Finds the changes among the pushes, the pull requests and the imported clone of a repository. */
 final class ChangeFinder {
   private record Key(String kind, Object id) {}
+
+  /** The subject of a squash at Azure DevOps or Bitbucket. */
+  private static final Pattern SQUASH_SUBJECT =
+      Pattern.compile("^(Merged PR |Pull request #)\\d+: |\\(pull request #\\d+\\)");
+
+  private static final Duration MAX_SQUASH_TO_MERGE = Duration.ofSeconds(10);
+  private static final int RECENT_COMMITS = 20;
 
   private final Map<Key, Integer> indexes = new HashMap<>();
   private final PushLog log;
@@ -54,9 +66,38 @@ final class ChangeFinder {
             .filter(push -> push.onDefaultBranch() && !push.created())
             .derive(finder::directCommitsOf)
             .plus(history.requests().merged().derive(request -> List.of(finder.of(request))));
-    return provided.plus(
+    Supplier<List<Commit>> cloned =
         CloneCommitSelector.select(history, branches, provided)
-            .derive(commit -> List.of(finder.of(commit, NamedRequest.NONE))));
+            .sorted(Comparator.comparing(Commit::pushedAt).thenComparing(Commit::sha));
+    return provided.plus(history.flow().compute(() -> finder.ofClone(cloned.get(), history.git())));
+  }
+
+  /**
+   * Returns a change for each commit of a clone, which must be sorted oldest first. While most
+   * recent commits are squashes, the others are treated as squashes too. Otherwise a few direct
+   * commits, such as the version bump just before each tag, would decide the lead time.
+   */
+  private List<Change> ofClone(List<Commit> commits, CloneObjects git) {
+    Map<String, Instant> mergedAt = new HashMap<>();
+    for (Commit merge : git.commits().values()) {
+      merge.parents().stream().skip(1).forEach(sha -> mergedAt.putIfAbsent(sha, merge.pushedAt()));
+    }
+    List<Change> changes = new ArrayList<>();
+    int recentSquashes = 0; // One bit for each of the last commits by people.
+    for (Commit commit : commits) {
+      // GitLab adds no number, but writes a squash just before it merges it.
+      Instant merged = mergedAt.getOrDefault(commit.sha(), Instant.MAX);
+      boolean isSquash =
+          namedRequest(commit) == NamedRequest.UNSEEN
+              || SQUASH_SUBJECT.matcher(commit.subject()).find()
+              || merged.isBefore(commit.authoredAt().plus(MAX_SQUASH_TO_MERGE));
+      if (!commit.authorIsBot()) {
+        recentSquashes = (2 * recentSquashes + (isSquash ? 1 : 0)) % (1 << RECENT_COMMITS);
+      }
+      boolean isUnseen = isSquash || Integer.bitCount(recentSquashes) > RECENT_COMMITS / 2;
+      changes.add(of(commit, isUnseen ? NamedRequest.UNSEEN : NamedRequest.NONE));
+    }
+    return changes;
   }
 
   /**

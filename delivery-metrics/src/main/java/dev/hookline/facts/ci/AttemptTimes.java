@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * Computes the run time and queue time of one attempt of a CI run. Run time is the time in which at
  * least one job ran, unless the provider reports a duration itself. Queue time is the time in which
  * no job ran and a job waited for a runner. Other time, such as a wait for an approval, is neither.
- * If no jobs are known, the times come from the run itself.
+ * Without its jobs, a run has only the times that the provider reports.
  */
 final class AttemptTimes {
   private final RunAttempt attempt;
@@ -22,6 +22,7 @@ final class AttemptTimes {
   private final @Nullable Instant finishedAt;
   private final List<Interval> running = new ArrayList<>();
   private final List<Interval> waiting = new ArrayList<>();
+  private boolean lacksEndOfJob;
 
   AttemptTimes(RunAttempt attempt, RunnerWaits waits) {
     this.attempt = attempt;
@@ -37,6 +38,9 @@ final class AttemptTimes {
 
   /** Returns how long the attempt has waited for runners so far; null if that is unknown. */
   @Nullable Long queuedSeconds() {
+    if (finishedAt != null && lacksEndOfJob) {
+      return run.queuedSeconds();
+    }
     if (waiting.isEmpty()) {
       return run.queuedSeconds() == null && CiFacts.isGitLab(run)
           ? secondsUntilFirstJob()
@@ -47,7 +51,7 @@ final class AttemptTimes {
     return Interval.coveredSeconds(runningOrWaiting) - Interval.coveredSeconds(running);
   }
 
-  /** Returns how long the attempt ran; null if it has not finished. */
+  /** Returns how long the attempt ran; null if it has not finished, or if that is unknown. */
   @Nullable Long runSeconds() {
     if (finishedAt == null) {
       return null;
@@ -55,10 +59,11 @@ final class AttemptTimes {
     if (run.runSeconds() != null && !hasChildThatEndedLater()) {
       return run.runSeconds();
     }
-    if (running.isEmpty() && attempt.jobs().stream().allMatch(job -> job.completedAt() == null)) {
-      return Interval.between(run.startedAt(), finishedAt).seconds();
-    }
-    return Interval.coveredSeconds(running);
+    // The time between a run's own timestamps includes its waits, so it is no substitute.
+    boolean neverRan = List.of("skipped", "startup_failure").contains(run.conclusion());
+    boolean lacksJobs =
+        running.isEmpty() && attempt.jobs().stream().allMatch(job -> job.completedAt() == null);
+    return !neverRan && (lacksJobs || lacksEndOfJob) ? null : Interval.coveredSeconds(running);
   }
 
   private void addJob(WorkflowJob job, @Nullable Instant queuedAt, @Nullable Instant startedAt) {
@@ -68,12 +73,9 @@ final class AttemptTimes {
       waiting.add(withinAttempt(queuedAt, leftQueueAt));
     }
     if (startedAt != null) {
-      Instant attemptEnd = Objects.requireNonNullElse(finishedAt, Instant.MAX);
-      running.add(withinAttempt(startedAt, Objects.requireNonNullElse(completedAt, attemptEnd)));
-    } else if (completedAt == null && queuedAt != null && finishedAt != null) {
-      // The job's later events were lost, so assume that it ran until the attempt ended.
-      running.add(withinAttempt(queuedAt, finishedAt));
+      running.add(withinAttempt(startedAt, Objects.requireNonNullElse(completedAt, Instant.MAX)));
     }
+    lacksEndOfJob |= completedAt == null && (queuedAt != null || startedAt != null);
   }
 
   private Interval withinAttempt(Instant start, Instant end) {

@@ -45,6 +45,7 @@ public record Deployment(
    * @param isGuess whether the commit is only assumed, because a rollback workflow does not report
    *     what it restored
    * @param isRepositoryGuessed whether the repository was inferred from the reported commit hash
+   * @param isChangeGuessed whether Flux may have applied this commit without changing the service
    */
   public record Code(
       String sha,
@@ -52,7 +53,8 @@ public record Deployment(
       String tag,
       List<String> hashes,
       boolean isGuess,
-      boolean isRepositoryGuessed) {
+      boolean isRepositoryGuessed,
+      boolean isChangeGuessed) {
     private static final Pattern REF_PREFIX = Pattern.compile("^refs/(heads|tags)/");
 
     public Code {
@@ -60,7 +62,7 @@ public record Deployment(
     }
 
     Code(String sha, String ref, String tag, List<String> hashes) {
-      this(sha, ref, tag, hashes, /* isGuess= */ false, /* isRepositoryGuessed= */ false);
+      this(sha, ref, tag, hashes, false, false, false);
     }
 
     static Code of(String sha, String ref) {
@@ -147,7 +149,7 @@ public record Deployment(
         id,
         environment,
         production,
-        new Code(sha, "", "", List.of(), isGuess, code.isRepositoryGuessed()),
+        new Code(sha, "", "", List.of(), isGuess, code.isRepositoryGuessed(), false),
         createdAt,
         progress,
         url,

@@ -15,9 +15,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
@@ -352,8 +352,13 @@ public final class DeploymentAssigner {
         new DeploymentFinder(directory.catalog(), period.rules(), entries, changes.history());
     Map<String, Service> byName = new HashMap<>();
     services.forEach(service -> byName.put(ServiceDirectory.lower(service.name()), service));
-    NavigableSet<String> commits = new TreeSet<>();
-    reports.forEach(report -> commits.add(report.commit()));
+    TreeMap<String, Set<String>> servicesByCommit =
+        reports.stream()
+            .collect(
+                Collectors.groupingBy(
+                    DeploymentReport::commit,
+                    TreeMap::new,
+                    Collectors.mapping(directory::serviceOf, Collectors.toSet())));
     for (DeploymentReport report : withoutRepeatedRevisions(reports)) {
       String name = directory.serviceOf(report);
       Service service = byName.get(ServiceDirectory.lower(name));
@@ -366,10 +371,11 @@ public final class DeploymentAssigner {
         byName.put(ServiceDirectory.lower(name), service);
         services.add(service);
       }
-      String commit = longestForm(report.commit(), commits);
+      String commit = longestForm(report.commit(), servicesByCommit.navigableKeySet());
+      boolean isShared = servicesByCommit.getOrDefault(commit, Set.of()).size() > 1;
       service
           .deployments()
-          .add(rules.fromReport(report, commit, directory.isRepositoryGuessed(report)));
+          .add(rules.fromReport(report, commit, directory.isRepositoryGuessed(report), isShared));
     }
   }
 

@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -17,6 +18,9 @@ import java.util.stream.Stream;
  */
 final class DeploymentFinder {
   private record Key(String method, String id, String environment) {}
+
+  /** The revision of a HelmRelease, which Flux reports only if it was installed or upgraded. */
+  private static final Pattern CHART_VERSION = Pattern.compile("v?\\d+\\.[^:/]*");
 
   private final Catalog catalog;
   private final List<Catalog.Rule> rules;
@@ -69,8 +73,21 @@ final class DeploymentFinder {
     return deployments;
   }
 
-  /** Converts a report from Hookline's reporting API or from Flux into a deployment. */
-  Deployment fromReport(DeploymentReport report, String commit, boolean isRepositoryGuessed) {
+  /**
+   * Converts a report from Hookline's reporting API or from Flux into a deployment.
+   *
+   * <p>Flux reports each revision for every Kustomization that reads it. So it is a guess that the
+   * service changed, unless the commit is in the service's repository and no other service has it.
+   *
+   * @param isShared whether the commit was reported for several services
+   */
+  Deployment fromReport(
+      DeploymentReport report, String commit, boolean isRepositoryGuessed, boolean isShared) {
+    String sha = history.graph().expand(commit);
+    boolean isChangeGuessed =
+        FluxReportIds.isFromFlux(report)
+            && !CHART_VERSION.matcher(report.deployedVersion()).matches()
+            && (isShared || isRepositoryGuessed || !history.graph().isKnown(sha));
     return new Deployment(
         report.origin().source(),
         FluxReportIds.isFromFlux(report) ? "flux" : "api",
@@ -78,12 +95,7 @@ final class DeploymentFinder {
         report.environment(),
         environments.decide(report.environment()),
         new Deployment.Code(
-            history.graph().expand(commit),
-            "",
-            "",
-            List.of(),
-            /* isGuess= */ false,
-            isRepositoryGuessed),
+            sha, "", "", List.of(), /* isGuess= */ false, isRepositoryGuessed, isChangeGuessed),
         report.at(),
         report.status().equals("success")
             ? Deployment.Progress.success(report.at())
@@ -120,6 +132,6 @@ final class DeploymentFinder {
     return !history.git().isEmpty()
         && rules.stream().noneMatch(rule -> rule.by() == Catalog.By.TAG)
         && services.stream().allMatch(service -> service.deployedFrom() == null)
-        && reports.stream().noneMatch(report -> fromReport(report, "", false).isLive());
+        && reports.stream().noneMatch(report -> fromReport(report, "", false, false).isLive());
   }
 }

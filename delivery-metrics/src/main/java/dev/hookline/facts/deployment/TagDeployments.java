@@ -7,11 +7,13 @@ import dev.hookline.facts.graph.History;
 import dev.hookline.model.Release;
 import dev.hookline.model.Tag;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BinaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -50,6 +52,9 @@ final class TagDeployments {
         .repository()
         .all(Release.class)
         .filter(release -> patterns.matches(release.tag()))
+        .collect(Collectors.groupingBy(Release::id))
+        .values()
+        .stream()
         .map(this::deployment);
   }
 
@@ -70,6 +75,7 @@ final class TagDeployments {
           history
               .repository()
               .all(Release.class)
+              .filter(release -> !release.isFirstEdit())
               .collect(
                   toMap(
                       Release::tag,
@@ -109,7 +115,17 @@ final class TagDeployments {
         tag, environment, production.unless(patterns.isPreRelease(tag.name()), PRE_RELEASE));
   }
 
-  private Deployment deployment(Release release) {
+  /**
+   * Returns the deployment of a release's rows. Its {@linkplain Release#isFirstEdit first edit} has
+   * promoted it if the other row is a pre-release. An edit alone leaves the time unknown, because
+   * it may have published a draft, or only changed an old release.
+   */
+  private Deployment deployment(List<Release> rows) {
+    Release release =
+        Collections.min(
+            rows, Comparator.comparing(Release::isPrerelease).thenComparing(Release::isFirstEdit));
+    boolean isUndated = release.isFirstEdit() && rows.size() == 1;
+    Instant at = isUndated ? release.createdAt() : release.publishedAt();
     boolean isPreRelease =
         patterns.isPreRelease(release.tag())
             || (release.isPrerelease() && !patterns.asksForPreRelease(release.tag()));
@@ -121,7 +137,7 @@ final class TagDeployments {
         production.unless(isPreRelease, PRE_RELEASE),
         new Deployment.Code(commitOf(release), release.ref(), release.tag(), List.of()),
         release.createdAt(),
-        Deployment.Progress.success(release.publishedAt()),
+        new Deployment.Progress("success", List.of(at), List.of(), isUndated),
         release.url(),
         "release:" + release.id());
   }

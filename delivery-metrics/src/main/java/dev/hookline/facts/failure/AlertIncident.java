@@ -147,8 +147,11 @@ public final class AlertIncident {
   private void add(ServiceAlert alert, Optional<Instant> resolvedAt, Instant nextRolloutAt) {
     alerts.add(alert);
     isResolved &= resolvedAt.isPresent();
-    Instant assumedEnd = Timeline.min(nextRolloutAt, alert.startedAt().plus(UNRESOLVED_DURATION));
-    endsAt = Timeline.max(endsAt, resolvedAt.orElse(assumedEnd));
+    endsAt = Timeline.max(endsAt, resolvedAt.orElse(assumedEnd(alert.startedAt(), nextRolloutAt)));
+  }
+
+  static Instant assumedEnd(Instant start, Instant nextRolloutAt) {
+    return Timeline.min(nextRolloutAt, start.plus(UNRESOLVED_DURATION));
   }
 
   /**

@@ -8,18 +8,21 @@ import dev.hookline.facts.deployment.Rollout;
 import dev.hookline.facts.deployment.RolloutHistory;
 import dev.hookline.facts.graph.Timeline;
 import dev.hookline.facts.row.IncidentFact;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Attributes each incident to the rollout that caused it. A correction in the catalog takes
  * precedence. Otherwise the cause is the deployment that the incident names, or else the last
  * rollout of the incident's services before it began, provided that the rollout lies within the
- * catalog's incident window.
+ * catalog's incident window. If an alert and a page for the same services overlap, they report one
+ * outage, so the later one takes the earlier one's cause and does not count.
  */
 public final class IncidentAttributor {
 
@@ -41,12 +44,20 @@ public final class IncidentAttributor {
     }
   }
 
+  /** An alert or a page, which one from the other source may repeat. */
+  private record Outage(String source, Instant end, Verdict verdict) {}
+
+  private static final String SAME_OUTAGE = "same outage";
+  private static final String EXTERNAL = "external";
+
   private final List<RolloutHistory> allRollouts;
   private final NameTimeline timeline;
   private final Catalog.Incidents rules;
   private final CorrectionLookup corrections;
   private final Map<RolloutHistory, Map<String, Rollout>> byDeploymentId = new HashMap<>();
   private final Map<Rollout, List<IncidentCandidate>> incidentsByRollout = new HashMap<>();
+  private final Map<Rollout, Long> countsByRollout = new HashMap<>();
+  private final Map<List<RolloutHistory>, List<Outage>> outagesByServices = new HashMap<>();
 
   /** Creates an attributor for the rollouts of all services in a scope. */
   public IncidentAttributor(
@@ -62,7 +73,8 @@ public final class IncidentAttributor {
 
   /**
    * Finds the rollout that caused an incident, if any, and returns the incident's fact row. The
-   * cause is remembered for evaluating that rollout's outcome.
+   * cause is remembered for evaluating that rollout's outcome. Pass them in order of {@link
+   * #startOf}.
    */
   public IncidentFact attach(String org, IncidentCandidate reported) {
     Correction correction = corrections.of(reported);
@@ -71,12 +83,18 @@ public final class IncidentAttributor {
     List<String> suspectNames =
         suspects.stream().map(suspect -> suspect.service().name()).distinct().sorted().toList();
     Verdict verdict = judge(incident, suspects, correction);
+    if (mayShareOutage(incident, suspects, verdict.cause())) {
+      List<Outage> outages = outagesByServices.computeIfAbsent(suspects, _ -> new ArrayList<>());
+      outages.removeIf(outage -> outage.end().isBefore(incident.openedAt()));
+      verdict = joinOutage(outages, incident, verdict);
+    }
     Cause cause = verdict.cause();
     String service = suspectNames.size() == 1 ? suspectNames.get(0) : null;
     if (cause != null) {
       incidentsByRollout
           .computeIfAbsent(cause.rollout(), unused -> new ArrayList<>())
           .add(incident);
+      countsByRollout.merge(cause.rollout(), verdict.whyNot() == null ? 1L : 0L, Long::sum);
       service = cause.service().name();
     }
     return new IncidentFact(
@@ -88,9 +106,47 @@ public final class IncidentAttributor {
         incident.openedAt(),
         incident.resolvedAt(),
         cause == null ? IncidentFact.CausedBy.NONE : columnsOf(cause),
-        cause != null,
+        verdict.whyNot() == null,
         verdict.whyNot(),
         correction != null && correction.keepsCause() ? correction.why() : verdict.correction());
+  }
+
+  /** Returns when an incident began, which a correction may have changed. */
+  public Instant startOf(IncidentCandidate reported) {
+    Correction correction = corrections.of(reported);
+    return (correction == null ? reported : reported.withTimesOf(correction)).openedAt();
+  }
+
+  /** An incident that a correction moves to another service may be in another scope. */
+  private boolean mayShareOutage(
+      IncidentCandidate incident, List<RolloutHistory> suspects, @Nullable Cause cause) {
+    return List.of("alertmanager", "pagerduty").contains(incident.ids().source())
+        && incident.whyNot() == null
+        && suspects.stream()
+            .anyMatch(one -> cause == null || one.service().equals(cause.service()));
+  }
+
+  /** Adds an incident to the ongoing outages of its services, and returns its final verdict. */
+  private Verdict joinOutage(List<Outage> outages, IncidentCandidate incident, Verdict own) {
+    String source = incident.ids().source();
+    Instant start = incident.openedAt();
+    Instant next = nextRollout(incident.suspects(), start);
+    // An incident that is left open must not hide the failures of the rollouts of later days.
+    Instant end =
+        Timeline.min(
+            Objects.requireNonNullElse(
+                incident.reworkUntil(), AlertIncident.assumedEnd(start, next)),
+            Timeline.max(next, start.plus(Duration.ofDays(1))));
+    boolean isByCatalog = own.correction() != null || EXTERNAL.equals(own.whyNot());
+    Verdict verdict =
+        outages.stream()
+            .filter(other -> !isByCatalog && !other.source().equals(source))
+            .filter(other -> start.isBefore(other.end()))
+            .findFirst()
+            .map(first -> new Verdict(first.verdict().cause(), SAME_OUTAGE, null))
+            .orElse(own);
+    outages.add(new Outage(source, end, verdict));
+    return verdict;
   }
 
   /**
@@ -141,6 +197,11 @@ public final class IncidentAttributor {
     return incidentsByRollout.getOrDefault(rollout, List.of());
   }
 
+  /** Returns the number of a rollout's incidents, without those that repeat an outage. */
+  long countOf(Rollout rollout) {
+    return countsByRollout.getOrDefault(rollout, 0L);
+  }
+
   private Verdict judge(
       IncidentCandidate incident, List<RolloutHistory> suspects, @Nullable Correction correction) {
     Verdict verdict =
@@ -164,7 +225,7 @@ public final class IncidentAttributor {
       return Verdict.withoutCause(incident.whyNot());
     }
     if (rules.external().matchesAny(incident.words())) {
-      return Verdict.withoutCause("external");
+      return Verdict.withoutCause(EXTERNAL);
     }
     if (suspects.isEmpty() && incident.suspects().isAmbiguous()) {
       return Verdict.withoutCause("name fits several services");

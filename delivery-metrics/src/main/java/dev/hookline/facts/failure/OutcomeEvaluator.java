@@ -67,7 +67,7 @@ public final class OutcomeEvaluator {
         failure,
         rollout.rolledBackAt().equals(NEVER) ? null : rollout.rolledBackAt(),
         recoveredAt.equals(NEVER) ? null : Timeline.max(recoveredAt, rollout.at()),
-        blame.incidentsOf(rollout).size(),
+        blame.countOf(rollout),
         rollout.isRollback() || rework.contains(rollout));
   }
 

@@ -21,6 +21,7 @@ public record BranchPush(
     String after,
     boolean created,
     boolean forced,
+    boolean unprotected,
     boolean onDefaultBranch,
     boolean byBot,
     List<Commit> commits,
@@ -46,6 +47,7 @@ public record BranchPush(
         false,
         false,
         false,
+        false,
         List.of(),
         Integer.MAX_VALUE + request.latest().number());
   }
@@ -61,6 +63,16 @@ public record BranchPush(
 
   BranchPush withSequence(long place) {
     return new BranchPush(
-        branch, at, before, after, created, forced, onDefaultBranch, byBot, commits, place);
+        branch,
+        at,
+        before,
+        after,
+        created,
+        forced,
+        unprotected,
+        onDefaultBranch,
+        byBot,
+        commits,
+        place);
   }
 }

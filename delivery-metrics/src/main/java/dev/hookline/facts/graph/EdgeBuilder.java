@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +36,9 @@ final class EdgeBuilder {
    * push builds on.
    */
   private static final int MAX_FORCE_PUSHES = 100;
+
+  /** The maximum number of a branch's earlier pushes that are searched for a rewritten commit. */
+  private static final int MAX_REWRITTEN_PUSHES = 5;
 
   private final List<Edge> found = new ArrayList<>();
   private final RepositoryObjects repository;
@@ -161,30 +165,46 @@ final class EdgeBuilder {
   /**
    * Returns whether a push without the {@code forced} flag can be trusted to be a fast-forward.
    * GitLab and Gitea never set the flag. Their pushes are therefore trusted only if they merge a
-   * pull request, or if they go to a {@linkplain BranchStarts#isShared shared branch} and do not
-   * look forced.
+   * pull request, or if they go to a {@linkplain BranchStarts#isShared shared branch} that is not
+   * known to be unprotected, and do not look forced.
    */
   private boolean isKnownNotForced(BranchPush push) {
     return marksForcePushes
         || (!log.hasParents(push.after())
+            && !push.commits().isEmpty()
             && (isMergeInto(push.branch(), push.after())
-                || (starts.isShared(push) && !looksForced(push))));
+                || (starts.isShared(push) && !push.unprotected() && !looksForced(push))));
   }
 
   /**
-   * Returns whether a push shows signs of being forced: it lists no commits, its last commit is
-   * older than the previous tip, or it brings already known commits to a non-default branch without
-   * a new merge commit.
+   * Returns whether a push ends with a commit older than the previous tip, brings known commits to
+   * a non-default branch without a new merge commit, or repeats a recent commit.
    */
   private boolean looksForced(BranchPush push) {
-    if (push.commits().isEmpty()) {
-      return true;
-    }
     Commit previous = log.commit(push.before());
     Commit last = push.commits().get(push.commits().size() - 1);
     boolean isNewMerge = branches.isMerge(last) && log.isFirstSeen(last, push);
     return (previous != null && last.authoredAt().isBefore(previous.authoredAt()))
-        || (!push.onDefaultBranch() && listsKnownCommits(push) && !isNewMerge);
+        || (!push.onDefaultBranch() && listsKnownCommits(push) && !isNewMerge)
+        || repeatsRecentCommit(push);
+  }
+
+  /**
+   * Returns whether a new commit has the author and subject of a recent one, as after an amend or a
+   * rebase. The search ends with the last merge, because CI often repeats a commit after each one.
+   */
+  private boolean repeatsRecentCommit(BranchPush push) {
+    Function<Commit, List<String>> key = commit -> List.of(commit.author(), commit.subject());
+    List<Commit> work = log.firstSeen(push).stream().filter(one -> !branches.isMerge(one)).toList();
+    Set<List<String>> added = work.stream().map(key).collect(Collectors.toSet());
+    for (BranchPush earlier : branches.before(push).limit(MAX_REWRITTEN_PUSHES).toList()) {
+      if (earlier.commits().stream().map(key).anyMatch(added::contains)) {
+        return true;
+      } else if (isMergeInto(push.branch(), earlier.after())) {
+        break;
+      }
+    }
+    return false;
   }
 
   /**

@@ -80,6 +80,7 @@ final class ReportedPushes {
         after,
         push.created(),
         push.forced(),
+        push.unprotected(),
         push.onDefaultBranch(),
         isByBot.test(push),
         List.copyOf(listed),

@@ -37,10 +37,15 @@ public record LeadTime(
 
   /**
    * Returns the lead time of a direct commit, whose review phases are 0. For a commit from an
-   * imported clone, all phases are null, because git does not record when a commit was pushed.
+   * imported clone, all phases are null, because git does not record when a commit was pushed. A
+   * possible squash has only the time from its merge, because its work began at an unknown time.
    */
   public static LeadTime ofCommit(Change change, @Nullable Instant deployedAt) {
     Instant pushedAt = change.mergedAt();
+    if (change.namedRequest() == Change.NamedRequest.UNSEEN) {
+      Long fromMerge = deployedAt == null ? null : seconds(pushedAt, deployedAt);
+      return new LeadTime(null, null, null, fromMerge, null, Working.UNKNOWN);
+    }
     Instant startedAt = Timeline.min(Change.writtenAt(change.commits().get(0)), pushedAt);
     if (change.isFromClone()) {
       Long total = deployedAt == null ? null : seconds(startedAt, deployedAt);

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param isShaGuessed whether that commit is only assumed, because a rollback workflow does not
  *     report what it restored
  * @param isRepositoryGuessed whether the repository was inferred from the reported commit hash
+ * @param isChangeGuessed whether Flux may have applied the commit without changing the service
  * @param counted whether the deployment counts for the DORA metrics
  * @param whyNot the reason if it does not
  * @param correction the reason given in the catalog for manually correcting the deployment or its
@@ -28,6 +29,7 @@ public record DeploymentFact(
     @Nullable String sha,
     boolean isShaGuessed,
     boolean isRepositoryGuessed,
+    boolean isChangeGuessed,
     Status status,
     InRollout rollout,
     Stability stability,

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param finishedAt when it was completed; null while it runs
  * @param queuedSeconds the time in which no job ran and a job waited for a runner; null if unknown
  * @param runSeconds the time in which at least one job ran, or the duration that the provider
- *     reports; null while it runs
+ *     reports; null while it runs, or if neither is known
  * @param url its page
  * @param headSha commit that it ran for
  */

@@ -75,6 +75,37 @@ public final class JiraApi {
         .toList();
   }
 
+  /**
+   * The ids of the custom fields that plan the work, whose numbers differ between sites.
+   *
+   * @param points company-managed and team-managed projects have a field each
+   * @param others those of the sprints and the flag
+   */
+  public record PlanningFields(List<String> points, List<String> others) {}
+
+  /** Looks the fields up by their names in English, which the changelog also uses. */
+  public PlanningFields planningFields() {
+    List<JsonNode> all = array("/field").toList();
+    return new PlanningFields(
+        idsOf(all, "number", "story points|story point estimate"),
+        idsOf(all, "array", "sprint|flagged"));
+  }
+
+  private static List<String> idsOf(List<JsonNode> fields, String type, String names) {
+    return fields.stream()
+        .filter(field -> field.at("/schema/type").asText().equals(type))
+        .filter(
+            field ->
+                field
+                    .path("untranslatedName")
+                    .asText(field.path("name").asText())
+                    .matches("(?i)" + names))
+        .map(field -> field.path("id").asText())
+        .filter(id -> id.matches("customfield_\\d+"))
+        .sorted()
+        .toList();
+  }
+
   /** Reads a list that is not paginated. */
   public Stream<JsonNode> array(String path) {
     return client.get(API + path, JsonNode::isArray).body().valueStream();

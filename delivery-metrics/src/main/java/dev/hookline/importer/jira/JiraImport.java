@@ -25,6 +25,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.StringJoiner;
 import java.util.stream.Stream;
 
 /**
@@ -56,13 +57,19 @@ public final class JiraImport {
   public static ImportPlan plan(JiraApi api, List<String> projects, LocalDate since) {
     Map<String, JsonNode> statuses = new HashMap<>();
     api.array("/status").forEach(status -> statuses.put(text(status, "/id"), status));
+    JiraApi.PlanningFields planning = api.planningFields();
+    StringJoiner fields = new StringJoiner(",").add(FIELDS);
+    planning.points().forEach(fields::add);
+    planning.others().forEach(fields::add);
     List<ImportPlan.Step> steps = new ArrayList<>();
     for (String project : projects) {
       steps.add(
           new ImportPlan.Step(
               "issues of " + project,
               "issues of " + project,
-              events -> new JiraImport(api, statuses, events).emitProject(project, since)));
+              events ->
+                  new JiraImport(api, statuses, events)
+                      .emitProject(project, since, fields.toString())));
     }
     return new ImportPlan(
         new EventKeyReader(JiraProvider.NAME),
@@ -74,14 +81,14 @@ public final class JiraImport {
         });
   }
 
-  private void emitProject(String project, LocalDate since) {
+  private void emitProject(String project, LocalDate since, String fields) {
     // Go back one day, because Jira interprets a date in the user's time zone.
     LocalDate changed =
         LocalDate.ofInstant(events.step().changedSince(), ZoneOffset.UTC).minusDays(1);
     String jql =
         "project = \"%s\" AND updated >= \"%s\" ORDER BY created ASC, key ASC"
             .formatted(project, changed.isAfter(since) ? changed : since);
-    api.search(jql, FIELDS)
+    api.search(jql, fields)
         .forEach(
             searchResult ->
                 events

@@ -109,8 +109,14 @@ public final class FindingsCommand extends JsonCommand {
     }
     long tested = result.get("tested_series").asLong();
     boolean isEmpty = result.get("findings").isEmpty();
+    long small = result.get("series_with_too_little_data").asLong();
+    String nothing = isEmpty ? "Nothing" : "Nothing else";
+    if (tested + small == 0) {
+      return nothing
+          + " was tested for these filters. The test covers each service and each team as a whole.";
+    }
     if (tested == 0) {
-      return (isEmpty ? "Nothing" : "Nothing else")
+      return nothing
           + " could be tested, because there is too little data."
           + " A test needs 10 weeks with data, and 12 changes or deployments.";
     }
@@ -118,7 +124,7 @@ public final class FindingsCommand extends JsonCommand {
         .formatted(
             isEmpty ? "Nothing was found, but a small shift can hide in noise. " : "",
             tested,
-            tested + result.get("series_with_too_little_data").asLong(),
+            tested + small,
             result.get("computed_at").asText().replaceFirst("T(.....).*", " $1 UTC"));
   }
 }

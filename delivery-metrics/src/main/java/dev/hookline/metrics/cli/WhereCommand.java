@@ -3,12 +3,15 @@ package dev.hookline.metrics.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.cli.Terminal;
 import dev.hookline.cli.command.JsonCommand;
 import dev.hookline.cli.installation.Installation;
+import dev.hookline.cli.tail.TailLine;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.Numbers;
+import dev.hookline.clients.gateway.RefusalReader;
 import dev.hookline.panels.ParameterException;
 import dev.hookline.reports.panel.PanelFilter;
 import dev.hookline.reports.search.Search;
@@ -58,8 +61,24 @@ public final class WhereCommand extends JsonCommand {
   @Override
   public Integer call() {
     Installation installation = loadInstallation();
-    SearchResult result = search(installation);
     Terminal terminal = terminal();
+    RefusalReader.Reading refused =
+        RefusalReader.find(installation.admin().all(), org, String.join(" ", words));
+    List<TailLine> refusals = refused.refusals().stream().map(TailLine::of).toList();
+    refusals.forEach(refusal -> terminal.print(refusal.text()));
+    ObjectMapper mapper = new ObjectMapper();
+    ObjectNode json = mapper.createObjectNode().set("refusals", mapper.valueToTree(refusals));
+    SearchResult result;
+    try {
+      result = search(installation);
+    } catch (HooklineException e) { // such as for an organisation whose deliveries are all refused
+      if (refusals.isEmpty()) {
+        throw e;
+      }
+      terminal.log("the stored events were not searched: " + e.getMessage());
+      terminal.result(json);
+      return ExitCode.OK;
+    }
     String page =
         installation.console().map(URI::toString).orElse("") + "?page=delivery&org=" + org;
     for (SearchResult.Subject subject : result.subjects()) {
@@ -89,15 +108,19 @@ public final class WhereCommand extends JsonCommand {
                   delivery.receivedAt(),
                   delivery.summary()));
     }
-    if (result.message() != null) {
+    if (result.message() != null && (refusals.isEmpty() || !result.foundNothing())) {
       terminal.printLine(result.message());
     }
     if (result.truncated()) {
       terminal.log(
           "only the newest " + Search.MAX_RESULTS + " matches are listed; be more specific");
     }
-    terminal.result(new ObjectMapper().valueToTree(result));
-    return result.foundNothing() ? ExitCode.CHECK_FAILED : ExitCode.OK;
+    terminal.result(json.setAll(mapper.<ObjectNode>valueToTree(result)));
+    if (result.foundNothing() && refusals.isEmpty()) {
+      refused.problems().forEach(terminal::log);
+      return ExitCode.CHECK_FAILED;
+    }
+    return ExitCode.OK;
   }
 
   private SearchResult search(Installation installation) {

@@ -14,11 +14,11 @@ import dev.hookline.importer.git.RepositoryIdentity;
 import dev.hookline.metrics.cli.ImportGitCommand;
 import dev.hookline.panels.Panel;
 import dev.hookline.panels.PeopleVisibility;
-import dev.hookline.panels.ResultTable;
 import dev.hookline.panels.TimeRange;
 import dev.hookline.reports.panel.NameLookup;
 import dev.hookline.reports.panel.PanelFilter;
 import dev.hookline.reports.panel.PanelReader;
+import dev.hookline.reports.panel.PanelResult;
 import dev.hookline.reports.panel.Panels;
 import dev.hookline.standalone.demo.Demo;
 import dev.hookline.standalone.demo.DemoPrinter;
@@ -102,13 +102,15 @@ final class GitDemo {
             days.valueStream().map(row -> LocalDate.parse(row.get("day").asText())).toList());
     if (!days.isEmpty()) {
       Panel dora = Panels.all().get("dora");
-      ResultTable table =
-          new PanelReader(installation.analyst(), PeopleVisibility.HIDDEN).panel(dora, filter);
+      PanelResult result =
+          new PanelReader(installation.analyst(), PeopleVisibility.HIDDEN)
+              .panelWithWarnings(dora, filter);
       terminal.print("");
       terminal.printLine(dora.title() + " · " + filter);
-      terminal.printTable(TextTable.of(table), "no data");
+      terminal.printTable(TextTable.of(result.table()), "no data");
+      result.warnings().forEach(warning -> terminal.printLine(warning.line()));
       terminal.printLine(
-          "A squash hides coding and review time. Git knows no incidents, so it shows few failures."
+          "Git knows no incidents, so it shows few failures."
               + " See delivery-metrics/docs/import.md#import-a-clone.");
     }
     List<String> services =

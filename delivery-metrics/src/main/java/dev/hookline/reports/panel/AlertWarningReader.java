@@ -24,7 +24,7 @@ final class AlertWarningReader {
       """
       WITH (SELECT count() FROM service_alerts WHERE org = {org:String}) > 0 AS has_alerts
       SELECT has_alerts,
-        (SELECT count() FROM v_incidents WHERE has_alerts AND org = {org:String} AND source = 'alertmanager' AND counted AND resolved_at IS NULL
+        (SELECT count() FROM v_incidents WHERE has_alerts AND org = {org:String} AND source = 'alertmanager' AND deployment_key IS NOT NULL AND resolved_at IS NULL
            AND opened_at >= {from:DateTime64(3, 'UTC')} AND opened_at < least({to:DateTime64(3, 'UTC')}, now64(3) - INTERVAL 1 DAY)) AS unresolved,
         (SELECT count() FROM v_events WHERE has_alerts AND org = {org:String} AND source = 'alertmanager' AND action = 'truncated'
            AND payload_time >= {from:DateTime64(3, 'UTC')} AND payload_time < {to:DateTime64(3, 'UTC')})

@@ -24,9 +24,8 @@ import java.util.stream.Stream;
 final class DoraSummary {
   private static final double DAY = 86_400;
   private static final String GIT_NOTE =
-      "Changes imported from git count from each commit's author date. A squash hides coding and"
-          + " review time, and a lightweight tag hides the wait after its commit. So the real lead"
-          + " time may be longer. Its parts are not known. Connect GitHub, GitLab or Gitea to"
+      "Changes imported from git count from each commit's author date. The parts of their"
+          + " lead time are not known. Connect GitHub, GitLab or Gitea to"
           + " measure them (docs/connect/providers.md).";
 
   private final JsonNode total;

@@ -13,11 +13,11 @@ import java.util.Set;
  *
  * <p>The query must return the columns {@code at}, {@code object} (such as acme/shop#12), {@code
  * title}, {@code value}, {@code counted}, {@code why_not}, {@code link}, {@code url} and {@code
- * entity_id}. The optional {@code is_guess} column marks a change whose link to its deployment is a
- * guess, and the optional {@code is_failure} column marks the rows to list first. If the unit is
- * working time, the query must also return {@code calendar_seconds}. If the user selects a series,
- * such as {@code coding}, the result also shows the {@code coding_seconds} column, provided that
- * the query has one.
+ * entity_id}. The optional {@code is_guess} column marks a row that counts only by a guess, and the
+ * optional {@code is_failure} column marks the rows to list first. If the unit is working time, the
+ * query must also return {@code calendar_seconds}. If the user selects a series, such as {@code
+ * coding}, the result also shows the {@code coding_seconds} column, provided that the query has
+ * one.
  *
  * <p>The query takes the parameters of a {@link Panel}, except for {@code period} and {@code tz}.
  * It may also take a {@code series} parameter, which is the selected column or bar of the panel

@@ -40,7 +40,7 @@ public record ExplanationResult(
     String sql) {
 
   private static final String GUESS =
-      "\"By a guess\" means that no event proves that the deployment contains the change. The change's page and 'hookline where' say what would prove it.";
+      "\"By a guess\" means that no event proves that the deployment contains the change, or that it changed the service. The row's page says what would prove it.";
 
   /** Combines the results of {@link Explanation#totalSql} and {@link Explanation#candidatesSql}. */
   static ExplanationResult of(
@@ -104,13 +104,6 @@ public record ExplanationResult(
         : "%s, %s of %s%s".formatted(value, basis, Numbers.count((double) counted), inCalendarTime);
   }
 
-  private static String countedText(JsonNode row) {
-    if (countsByGuess(row)) {
-      return "yes, by a guess";
-    }
-    return row.get("counted").asBoolean() ? "yes" : "no: " + row.get("why_not").asText();
-  }
-
   private static boolean countsByGuess(JsonNode row) {
     return row.get("counted").asBoolean() && row.path("is_guess").asBoolean();
   }
@@ -132,7 +125,8 @@ public record ExplanationResult(
                   unit == ColumnUnit.SHARE && !value.isNull()
                       ? new Cell(value, yesOrNo)
                       : Cell.of(value, unit),
-                  new Cell(counted, countedText(row)),
+                  new Cell(counted, counted.asBoolean() ? "yes" : "no"),
+                  Cell.of(countsByGuess(row) ? "by a guess" : row.get("why_not").asText()),
                   Cell.of(row.get("title"), unit),
                   Cell.of(row.get("at"), "DateTime64", null, zone),
                   Cell.of(row.get("link"), unit),
@@ -152,6 +146,7 @@ public record ExplanationResult(
                     explanation.value().orElse(unit == ColumnUnit.SECONDS ? "time" : "count"),
                     unit),
                 Column.text("counted"),
+                Column.text("note"),
                 Column.text("title"),
                 Column.text("at"),
                 Column.text("link"),

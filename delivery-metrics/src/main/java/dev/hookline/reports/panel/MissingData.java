@@ -15,8 +15,8 @@ enum MissingData {
       "no changes",
       "The deployments delivered no change that counts, so the lead time is unknown. A deployment"
           + " needs its repository and commit (docs/connect/api.md), and the repository must send"
-          + " its pushes and pull requests. An imported lightweight tag gives no lead"
-          + " time: use 'git tag -a'. The column why_not of v_changes has each reason."),
+          + " its pushes and pull requests. A clone's squashes give no lead time, nor does"
+          + " a lightweight tag: use 'git tag -a'. The column why_not of v_changes has each reason."),
   FAILURES(
       "no source of failures",
       "Failures are unknown: no incident, rollback or revert has ever been seen here."

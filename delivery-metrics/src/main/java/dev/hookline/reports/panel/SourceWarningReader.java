@@ -75,6 +75,9 @@ final class SourceWarningReader {
     text = "The repository of %s is a guess, and may hold only manifests.";
     warnings.addAll(warning(row.number("guessed"), noun, "Lead time", text, "repositories"));
     text =
+        "For %s, it is a guess that Flux changed the service. To be certain, set its deployed_from in the catalog, and connect that repository.";
+    warnings.addAll(warning(row.number("maybe_unchanged"), noun, all, text, ""));
+    text =
         "No commit is known for %s, so rollbacks are missed and each cluster counts as a separate deployment.";
     warnings.addAll(warning(row.number("without_commit"), noun, all, text, ""));
     text =

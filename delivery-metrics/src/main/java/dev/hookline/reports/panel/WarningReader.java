@@ -86,7 +86,7 @@ public final class WarningReader {
          FROM internal_dora_changes(org = {org:String}, repo_id = {repo_id:UInt64}, team = {team:String}, service = {service:String},
                                     `from` = {from:DateTime64(3, 'UTC')}, `to` = {to:DateTime64(3, 'UTC')})
          WHERE may_have_guesses AND counted AND lead_seconds IS NOT NULL) AS changes,
-        (SELECT count() AS unseen_requests
+        (SELECT count() AS unseen_requests, medianExact(deploy_seconds) AS from_merge
          FROM internal_dora_changes(org = {org:String}, repo_id = {repo_id:UInt64}, team = {team:String}, service = {service:String},
                                     `from` = {from:DateTime64(3, 'UTC')}, `to` = {to:DateTime64(3, 'UTC')})
          WHERE may_have_unseen AND why_not = 'pull request not seen') AS unseen,
@@ -165,7 +165,12 @@ public final class WarningReader {
       warnings.add(new Warning("Lead time", guessesText(row) + (tokenHelps ? TOKEN : ""), ""));
     }
     String unseen =
-        "The changes lack %s with a number, as in \"Fix (#12)\", that no event has shown to be a pull request or an issue. An import fetches both.";
+        "The changes lack %s that may be squashed from pull requests, as in \"Fix (#12)\", so the work began at an unknown time. An import from the provider fetches the pull requests.";
+    if (row.has("from_merge")) {
+      unseen +=
+          " From the merge to the deployment, the median is %s."
+              .formatted(Numbers.duration((double) row.number("from_merge")));
+    }
     warnings.addAll(
         SourceWarningReader.warning(
             row.number("unseen_requests"), "commit", "Lead time", unseen, ""));

@@ -54,8 +54,8 @@ public final class Search {
       """;
 
   private static final String UNKNOWN_DELIVERY =
-      " If this is the id of a delivery, it may still be on its way, or the gateway refused it:"
-          + " see the page Pipeline. A duplicate is listed only under the ids of its first delivery.";
+      " If this is the id of a delivery, it may still be on its way, or a gateway refused it"
+          + " too long ago. A duplicate is listed only under the ids of its first delivery.";
 
   private static final ObjectMapper JSON =
       new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);

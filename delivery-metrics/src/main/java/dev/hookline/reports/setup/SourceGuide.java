@@ -37,8 +37,8 @@ record SourceGuide(
               "A git clone",
               "hookline import git DIR --org %s",
               "Lead time and deployment frequency from commits and tags. Needs no token.",
-              "A clone has only commits and tags: no reviews, CI or incidents. A squash hides"
-                  + " coding and review time. Import again to add what is new.",
+              "A clone has only commits and tags: no reviews, CI or incidents. A squash has"
+                  + " no lead time. Import again to add what is new.",
               List.of(
                   kind("Batches of commits", "commits", "Run the import.", LEAD_TIME),
                   kind("Batches of tags", "refs", "Run the import to its end.", FREQUENCY))),

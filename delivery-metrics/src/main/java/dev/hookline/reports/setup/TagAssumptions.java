@@ -43,7 +43,7 @@ final class TagAssumptions {
         FROM (SELECT source, repo_id, name AS tag, pushed_at AS tagged_at, false AS has_release
               FROM tags WHERE org = {org:String}
               UNION ALL
-              SELECT source, repo_id, tag, published_at, true
+              SELECT source, repo_id, tag, if(is_first_edit, created_at, published_at), true
               FROM releases FINAL WHERE org = {org:String} AND NOT is_prerelease) AS tagged
         JOIN (SELECT source, repo_id, name AS repository, is_archived FROM repositories FINAL
               WHERE org = {org:String} ORDER BY version DESC, name DESC LIMIT 1 BY source, repo_id) AS named

@@ -32,7 +32,7 @@ record ChangeRecords(
     var pullRequestQuery = AsyncQuery.start(() -> facts.pullRequest(key));
     ResultRow change = facts.change(key);
     ResultRow pullRequest = pullRequestQuery.get();
-    ChangeStatus undeployed = new ChangeStatus(change, pullRequest, List.of());
+    ChangeStatus undeployed = new ChangeStatus(change, pullRequest, List.of(), List.of());
     ResultRow row = undeployed.row();
     if (!row.exists()) {
       return Optional.empty();
@@ -40,6 +40,8 @@ record ChangeRecords(
     var tickets = AsyncQuery.start(() -> facts.tickets(row.texts("issue_keys")));
     var ticketStarts = tickets.then(facts::startsOf);
     var deployments = AsyncQuery.start(() -> facts.deploymentsOf(change));
+    var statuses = new ChangeStatusReader(facts.clickhouse(), facts.org());
+    var returns = AsyncQuery.start(() -> statuses.returnsOf(List.of(change)));
     var incidents = deployments.then(facts::incidentsOf);
     var reviews = AsyncQuery.start(() -> facts.reviewsOf(pullRequest));
     boolean showsPeople = people == PeopleVisibility.VISIBLE;
@@ -48,7 +50,7 @@ record ChangeRecords(
     List<ResultRow> runs = facts.runsOf(undeployed, now);
     return Optional.of(
         new ChangeRecords(
-            new ChangeStatus(change, pullRequest, deployments.get()),
+            new ChangeStatus(change, pullRequest, deployments.get(), returns.get()),
             facts.change(change.text("reverted_by")),
             tickets.get(),
             ticketStarts.get(),

@@ -3,8 +3,12 @@ package dev.hookline.reports.trace;
 import dev.hookline.panels.ResultRow;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,8 +18,11 @@ import org.jspecify.annotations.Nullable;
  *     its link to a deployment is a guess; {@link ResultRow#MISSING} before the merge
  * @param pullRequest the row of {@code fact_pull_requests}; missing for a direct commit
  * @param deployments the first deployment of the change to each service, oldest first
+ * @param returns for each service in which a rollback removed the change and which runs it again,
+ *     the deployment that brought it back
  */
-public record ChangeStatus(ResultRow change, ResultRow pullRequest, List<ResultRow> deployments) {
+public record ChangeStatus(
+    ResultRow change, ResultRow pullRequest, List<ResultRow> deployments, List<ResultRow> returns) {
 
   public ChangeState state() {
     if (!change.exists()) {
@@ -100,11 +107,12 @@ public record ChangeStatus(ResultRow change, ResultRow pullRequest, List<ResultR
         .toList();
   }
 
-  /** Returns the change's first deployment to each service that still runs it, oldest first. */
+  /** Returns the deployment since which each of the live services runs the change, oldest first. */
   public List<ResultRow> liveDeployments() {
-    List<String> liveServices = liveServices();
-    return deployments.stream()
-        .filter(deployment -> liveServices.contains(deployment.text("service")))
+    Set<String> remaining = new HashSet<>(liveServices());
+    return Stream.concat(returns.stream(), deployments.stream())
+        .filter(deployment -> remaining.remove(deployment.text("service")))
+        .sorted(Comparator.comparing(deployment -> deployment.time("live_at")))
         .toList();
   }
 

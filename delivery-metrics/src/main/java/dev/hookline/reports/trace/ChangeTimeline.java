@@ -39,6 +39,11 @@ final class ChangeTimeline {
     }
     FailureSteps.addIncidentSteps(timeline, records.incidents());
     status.deployments().forEach(deployment -> FailureSteps.addTo(timeline, deployment));
+    for (ResultRow deployment : status.returns()) {
+      String text = "Deployed again to " + deployment.text("service");
+      Label label = new Label(text, "after a rollback", ListItemFactory.link(deployment));
+      timeline.addStep(deployment.time("live_at"), "good", label);
+    }
     addRevert();
     for (ResultRow ticket : records.tickets()) {
       timeline.addStep(ticket.timeOrNull("resolved_at"), "", ticketStep(ticket, "resolved"));
@@ -136,7 +141,7 @@ final class ChangeTimeline {
     }
   }
 
-  /** Adds notes about times that are unknown or out of order, and about truncated lists. */
+  /** Adds notes about guesses, unknown or disordered times, and truncated lists. */
   private void addWarnings(List<Wait> waits) {
     ResultRow row = status.row();
     Instant firstCommit = row.timeOrNull("first_commit_at");
@@ -149,6 +154,10 @@ final class ChangeTimeline {
     }
     if (status.pullRequest().isTrue("is_merge_guessed")) {
       timeline.addNote(GuessExplanations.ASSUMED_MERGE);
+    }
+    if (records.incidents().stream().anyMatch(next -> next.text("link_method").equals("time"))) {
+      timeline.addNote(
+          "An incident names no deployment, so the deployment of this change is only its likely cause.");
     }
     if (status.change().exists() && !row.has("coding_seconds")) {
       timeline.addNote(

@@ -50,6 +50,7 @@ final class DeploymentPage {
         ListItemFactory.statusOfDeployment(deployment),
         answer(ResultRow.total(changes))
             + (deployment.isTrue("is_sha_guessed") ? " " + GuessExplanations.ASSUMED_ROLLBACK : "")
+            + (deployment.isTrue("is_change_guessed") ? " " + GuessExplanations.ASSUMED_CHANGE : "")
             + guessedCause(incidents)
             + Wording.correction(deployment)
             + guessedChanges(changes, rollout),

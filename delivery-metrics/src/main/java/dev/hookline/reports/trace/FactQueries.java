@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * organisation before filtering them. To keep FINAL cheap, {@link #select} applies its condition
  * twice. A subquery without FINAL finds the primary keys of the candidate rows, so that only their
  * granules are merged. The outer condition then drops the rows whose newest version no longer
- * matches.
+ * matches. PREWHERE runs before FINAL, so it may name only columns of the sorting key.
  */
 record FactQueries(ClickHouseClient clickhouse, String org) {
   static final int MAX_LISTED = 100;
@@ -43,7 +43,7 @@ record FactQueries(ClickHouseClient clickhouse, String org) {
       scope, deployment_key, source, repo_name, deployment_id, service, environment, state, method,
       created_at, succeeded_at, ifNull(succeeded_at, created_at) AS live_at, is_production, sha,
       failed, failure, last_failed_at, recovered_at, incidents, is_rollback, is_rework, counted,
-      rolled_back_at, why_not, url, entity_id, rollout_id, correction, is_sha_guessed""";
+      rolled_back_at, why_not, url, entity_id, rollout_id, correction, is_sha_guessed, is_change_guessed""";
   private static final String INCIDENT_COLUMNS =
       """
       incident_key, source, incident_id, issue_key, leftUTF8(title, 400) AS title, services, service,
@@ -54,13 +54,12 @@ record FactQueries(ClickHouseClient clickhouse, String org) {
       resolved_at, lead_seconds, parent_key, leftUTF8(parent_title, 400) AS parent_title, url""";
 
   ResultRow change(String key) {
+    String isGuess = "change_key = {key:String} AND link_method = 'time'";
     String columns =
         """
         sha, deployment_keys, pending_services, live_services, is_certainly_live, reverted_at, reverted_by,
-        ifNull(link_method, '') = 'time' OR change_key IN (
-            SELECT change_key FROM fact_shared_changes FINAL
-            PREWHERE org = {org:String} AND change_key = {key:String}
-            WHERE link_method = 'time') AS is_guess""";
+        ifNull(link_method, '') = 'time' OR change_key IN (%s) AS is_guess"""
+            .formatted(select("fact_shared_changes", "change_key", isGuess, "change_key", 1));
     return byKey("fact_changes", "change_key", key, CHANGE_COLUMNS, columns);
   }
 
@@ -171,7 +170,7 @@ record FactQueries(ClickHouseClient clickhouse, String org) {
   }
 
   List<ResultRow> incidentsOf(List<ResultRow> deployments) {
-    String condition = "deployment_key IN {keys:Array(String)}";
+    String condition = "counted AND deployment_key IN {keys:Array(String)}";
     String order = "opened_at, incident_key";
     String query = select("fact_incidents", INCIDENT_COLUMNS + TOTAL, condition, order, MAX_LISTED);
     List<ResultRow> withIncidents =

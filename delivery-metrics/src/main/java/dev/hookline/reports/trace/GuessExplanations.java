@@ -7,6 +7,8 @@ import java.util.List;
 final class GuessExplanations {
   static final String ASSUMED_ROLLBACK =
       "A rollback workflow does not report what it restores, so the commit is a guess. For a certain commit, start the workflow on the tag of the older release.";
+  static final String ASSUMED_CHANGE =
+      "Flux reports each revision for every Kustomization, so it is a guess that this service changed. To be certain, set its deployed_from in the catalog, and connect that repository.";
   static final String ASSUMED_MERGE =
       "No event reported the merge, so it is guessed from a commit whose subject ends with the number. For a certain merge, redeliver its webhook or run 'hookline import'.";
   private static final String UNKNOWN_COMMIT =

@@ -69,6 +69,7 @@ final class BuiltHistory {
             before.isEmpty(),
             false,
             false,
+            false,
             "7",
             false,
             1));

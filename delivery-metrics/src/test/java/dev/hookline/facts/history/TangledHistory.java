@@ -137,6 +137,7 @@ final class TangledHistory extends TangledValues {
             before.isEmpty() && !oneIn(3),
             oneIn(30),
             oneIn(2 * oddity),
+            false,
             account(),
             oneIn(8),
             count));
@@ -257,7 +258,8 @@ final class TangledHistory extends TangledValues {
       case 1 ->
           objects.put(
               tag,
-              new Release(origin, SHOP, id, tag, branch(), pick("", sha), oneIn(8), at, at, ""));
+              new Release(
+                  origin, SHOP, id, tag, branch(), pick("", sha), oneIn(8), at, at, "", false));
       default ->
           objects.put(
               "run " + id,
@@ -299,7 +301,8 @@ final class TangledHistory extends TangledValues {
               pick("success", "success", "failure", "void"),
               time(),
               "",
-              ""));
+              "",
+              Instant.EPOCH));
     } else {
       String id = "i" + random.nextInt(3);
       objects.put(

@@ -84,11 +84,25 @@ public final class JiraRest {
     return lists.computeIfAbsent(kind + issue, any -> new ArrayList<>());
   }
 
+  private static JsonNode field(String id, String name, String type) {
+    return object(
+        "id", id, "name", "Feld", "untranslatedName", name, "schema", object("type", type));
+  }
+
   void register(FakeApiServer.Routes routes) {
     BiConsumer<String, Function<Context, JsonNode>> get =
         (path, response) -> routes.add("GET /rest/api/2" + path, response);
     get.accept("/myself", request -> object());
     get.accept("/serverInfo", request -> object("deploymentType", cloud ? "Cloud" : "DataCenter"));
+    get.accept(
+        "/field",
+        request ->
+            FakeApiServer.JSON.valueToTree(
+                List.of(
+                    field("customfield_10016", "Story point estimate", "number"),
+                    field("customfield_10017", "Story Points", "string"),
+                    field("customfield_10018", "Budget", "number"),
+                    field("customfield_10020", "Sprint", "array"))));
     get.accept("/status", request -> FakeApiServer.JSON.valueToTree(statuses));
     get.accept("/project", request -> only(!cloud, FakeApiServer.JSON.valueToTree(projects)));
     get.accept("/project/search", request -> only(cloud, page(request, "values", projects)));

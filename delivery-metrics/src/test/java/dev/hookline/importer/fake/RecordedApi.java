@@ -64,7 +64,9 @@ public final class RecordedApi implements Predicate<Context> {
       return graphQl(FakeApiServer.json(request.bodyAsBytes()));
     }
     restRequests.incrementAndGet();
-    if (path.startsWith("/rest/")) {
+    if (path.equals("/rest/api/2/field")) {
+      return FakeApiServer.JSON.createArrayNode();
+    } else if (path.startsWith("/rest/")) {
       return path.endsWith("/status")
           ? world.get("statuses")
           : object("deploymentType", "Cloud", "issues", world.get("issues"));

@@ -134,8 +134,8 @@ class CloneIdentityIT extends AuditedInstallation {
             List.of(
                 new Repository(origin, 77, name, "main"),
                 new Push(
-                    origin, 77, "main", false, true, at, before, after, false, false, false, "",
-                    false, 0)))
+                    origin, 77, "main", false, true, at, before, after, false, false, false, false,
+                    "", false, 0)))
         .flush();
     facts.update();
   }

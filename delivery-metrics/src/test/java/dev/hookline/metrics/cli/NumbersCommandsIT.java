@@ -7,8 +7,8 @@ import dev.hookline.cli.CommandRun;
 import dev.hookline.cli.TestInstallation;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.contract.EventIdentity;
-import dev.hookline.factstore.FactStore;
 import dev.hookline.provider.Bodies;
+import dev.hookline.reports.testing.UnmergedFacts;
 import dev.hookline.schema.EventLoader;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.standalone.servers.ServerType;
@@ -68,7 +68,7 @@ class NumbersCommandsIT {
             .getBytes(UTF_8);
     rows.add(Bodies.normalize(new EventIdentity("wayne", "git", "1"), "refs", tag, Instant.now()));
     rows.flush();
-    FactStore.updateAll(writer);
+    UnmergedFacts.update(writer);
     installation = TestInstallation.create(home, database);
   }
 
@@ -93,7 +93,7 @@ class NumbersCommandsIT {
     assertThat(run.err()).isEmpty();
     assertThat(run.out())
         .startsWith("Event types · acme, ")
-        .containsPattern("source +event type +events +newest hour\ngithub +push +3 +20");
+        .containsPattern("source +event type +events +newest hour \\(UTC\\)\ngithub +push +3 +20");
   }
 
   @Test

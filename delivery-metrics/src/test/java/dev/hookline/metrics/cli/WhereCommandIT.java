@@ -9,7 +9,7 @@ import dev.hookline.cli.CommandRun;
 import dev.hookline.cli.HooklineMain;
 import dev.hookline.cli.TestInstallation;
 import dev.hookline.contract.EventIdentity;
-import dev.hookline.factstore.FactStore;
+import dev.hookline.reports.testing.UnmergedFacts;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.simulator.organisation.JiraProject.Parent;
 import dev.hookline.simulator.organisation.SimulatedOrganisation;
@@ -21,6 +21,7 @@ import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.standalone.servers.process.Jvm;
 import dev.hookline.tables.UserTableMigrator;
 import dev.hookline.testsupport.junit.ServersExtension;
+import dev.hookline.testsupport.junit.StubServer;
 import io.modelcontextprotocol.client.McpClient;
 import io.modelcontextprotocol.client.McpSyncClient;
 import io.modelcontextprotocol.client.transport.ServerParameters;
@@ -79,7 +80,7 @@ class WhereCommandIT {
         .addAll("umbrella", webhooks.stream())
         .add(new EventIdentity("acme", "github", "1"), "ping", "{}", Instant.now())
         .flush();
-    FactStore.updateAll(database.writer());
+    UnmergedFacts.update(database.writer());
     Path tables = Files.createDirectory(home.resolve("tables"));
     Files.writeString(
         tables.resolve("orders.yaml"),
@@ -106,6 +107,29 @@ class WhereCommandIT {
   }
 
   @Test
+  void findsARefusalAlsoOfAnOrganisationWithoutEvents() throws IOException {
+    String refusals =
+        """
+        {"run": "a", "total": 1, "refusals": [{"number": 1, "receivedAt": "2026-03-02T14:05:00Z", "org": "", "source": "",
+         "type": "push", "id": "ab-12", "status": 404, "reason": "not-found", "summary": "", "signed": false}]}""";
+    try (StubServer gateway = new StubServer().stub("/refusals", refusals)) {
+      TestInstallation both =
+          new TestInstallation(home, Files.copy(installation.file(), home.resolve("gateways.yaml")))
+              .set("admin", "\"http://127.0.0.1:1," + gateway.base() + "\"");
+
+      for (String org : List.of("--org=acme", "--org=new")) {
+        assertThat(both.output("where", org, "AB-12"))
+            .isEqualTo("2026-03-02T14:05:00Z refused (not-found, unverified) - push ab-12\n");
+        assertThat(
+                both.run("where", org, "--json", "ab-12").json().at("/refusals/0/reason").asText())
+            .isEqualTo("not-found");
+      }
+      assertThat(both.run("where", "--org=acme", "ab-13").err())
+          .contains("127.0.0.1:1 cannot be read");
+    }
+  }
+
+  @Test
   void anEpicSaysHowManyOfItsChangesAreLive() {
     assertThat(installation.output("where", "--org=umbrella", "PLAN-1"))
         .startsWith("issue PLAN-1 \"Pricing\": Its change is live since ")
@@ -128,6 +152,7 @@ class WhereCommandIT {
           org FROM v_review_queue               | SELECT * FROM v_review_queue()
           count() FROM v_dora                   | `to` = now())
           * FROM v_dora(team = 'a')             | `to` = now())
+          * FROM v_dora(org = 'a', taem = 'b')  | it takes from, org, period, repo_id, service, team, to, tz
           e.payload FROM v_events e             | Read v_events_with_payloads, and add --payloads.
           payload FROM v_rejected_events        | Read v_rejected_events_with_payloads, and add --payloads.
           * FROM orders                         | your tables with their database.

@@ -38,6 +38,17 @@ abstract class FilterChecks {
   }
 
   @Test
+  void aServiceThatWasSearchedForIsShownWithoutTheOtherFilters() {
+    console.open("org=acme&page=search&q=acme/shop&team=search&repo=acme/hostile&from=30d");
+
+    browser.click(".items a[href*='service=']");
+
+    assertThat(browser.evaluate("location.search").asText())
+        .contains("service=acme%2Fshop", "from=30d")
+        .doesNotContain("team=", "repo=");
+  }
+
+  @Test
   void oneOf300RepositoriesIsFoundWithTheKeyboard() throws IOException {
     console.open("org=large&page=issues");
     assertThat(search("repo", "LARGE")).hasSize(301).contains("large/" + HTML);

@@ -114,7 +114,7 @@ abstract class FindingChecks {
     assertThat(browser.texts(".findings h3")).containsExactly("acme/shop");
     assertThat(browser.texts(".findings .effect")).containsExactly("Also slower: team shop");
     assertThat(browser.texts(".findings .explanation[hidden]").get(0))
-        .contains("Nothing else could be tested");
+        .contains("Nothing else was tested for these filters");
   }
 
   @Test
@@ -163,10 +163,16 @@ abstract class FindingChecks {
     console.open("org=acme&from=6d");
     assertThat(browser.texts(".findings").get(0))
         .contains("does not mean that all is well", "2 of 3 metrics had enough data")
-        .contains("for the test at " + since.plusWeeks(2) + " 06:30");
+        .contains("for the test at " + since.plusWeeks(2) + " 06:30 (UTC).");
     assertThat(browser.texts("[data-mark], [data-sign]")).isEmpty();
 
     console.open("org=acme&team=search&service=acme/shop&from=6d");
+    assertThat(browser.texts(".findings .nothing").get(0))
+        .startsWith("Nothing was tested for these filters");
+
+    String untested = COMPUTATION.replaceAll("(no )?shift", "too little data");
+    writer.text(untested.formatted(since.plusWeeks(3), ""), "TSV");
+    console.open("org=acme&from=7d");
     browser.awaitText(".findings", "Nothing could be tested, because there is too little data.");
   }
 

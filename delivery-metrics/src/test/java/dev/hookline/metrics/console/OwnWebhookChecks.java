@@ -49,6 +49,11 @@ abstract class OwnWebhookChecks {
     browser.evaluate("import('./url.js').then(url => url.navigate('?org=calm'))");
     browser.awaitText("#panel-dora", "Lead time");
     assertThat(browser.texts(TABS)).hasSize(7);
+    // A laptop's header cuts off the rest of the hint.
+    assertThat(browser.strings("[document.querySelector('[name=q]').placeholder.slice(0, 28)]"))
+        .singleElement()
+        .asString()
+        .contains("delivery id");
   }
 
   @Test

@@ -8,8 +8,8 @@ import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.config.Settings;
 import dev.hookline.console.ConsoleConfig;
 import dev.hookline.console.ConsoleServer;
-import dev.hookline.factstore.FactStore;
 import dev.hookline.reports.testing.TraceHistory;
+import dev.hookline.reports.testing.UnmergedFacts;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.testsupport.junit.RawHttp;
@@ -57,7 +57,7 @@ class ReadApiIT {
   static void start() throws IOException {
     database = MigratedDatabase.empty(SERVERS.clickHouse());
     TraceHistory.addTo(database);
-    FactStore.updateAll(database.writer());
+    UnmergedFacts.update(database.writer());
     database.writer().execute(Sql.of(FINDING));
     Map<String, Object> clickhouse =
         Map.of(

@@ -62,6 +62,39 @@ abstract class TableChecks {
   }
 
   @Test
+  void backReturnsToThePlaceInAnUnfoldedList() {
+    String unfolded = "#panel-slow-changes .more[aria-expanded=true]";
+    console.open("org=acme");
+    browser.click("#panel-slow-changes .more");
+    browser.evaluate("document.querySelector('%s').scrollIntoView()".formatted(unfolded));
+    int place = browser.evaluate("scrollY").asInt();
+    browser.click("#panel-slow-changes li:last-child a");
+    browser.awaitText("#trace-properties", "Counted");
+
+    browser.evaluate("history.back()");
+
+    browser.awaitText("#panel-slow-changes", "Show");
+    assertThat(browser.texts(unfolded)).hasSize(1);
+    assertThat(browser.evaluate("scrollY").asInt()).isPositive().isEqualTo(place);
+  }
+
+  @Test
+  void onAPhoneTheFirstCellSaysWhoseRowItIs() {
+    show(
+        "[['job'], ['workflow'], ['repository'], ['attempts', 'NUMBER']]",
+        "[['test', 'CI', 'acme/shop', 1], ['test', 'CI', 'acme/cart', 2]]");
+    String shown = "getComputedStyle(document.querySelector('#panel-test td'), '::after').content";
+
+    assertThat(browser.evaluate(shown).asText()).isEqualTo("none");
+    try {
+      browser.emulate(380, "light");
+      assertThat(browser.evaluate(shown).asText()).contains("CI · acme/shop");
+    } finally {
+      browser.emulate(1360, "light");
+    }
+  }
+
+  @Test
   void aHeaderThatIsDataKeepsItsCase() throws IOException {
     show("[['day'], ['[eur]', 'NUMBER', 'eur'], ['[link]', 'NUMBER', 'link']]", "[['1', 2, 3]]");
 

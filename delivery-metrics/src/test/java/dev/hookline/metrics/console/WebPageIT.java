@@ -5,12 +5,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.contract.EventIdentity;
-import dev.hookline.factstore.FactStore;
 import dev.hookline.metrics.MetricsApplication;
 import dev.hookline.panels.PeopleVisibility;
 import dev.hookline.reports.testing.CatalogRows;
 import dev.hookline.reports.testing.TraceHistory;
 import dev.hookline.reports.testing.UncountedOrganisation;
+import dev.hookline.reports.testing.UnmergedFacts;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.simulator.acme.OrganisationHistory;
 import dev.hookline.simulator.organisation.Webhook;
@@ -114,7 +114,7 @@ class WebPageIT {
         .addAll("calm", Stream.of(new Webhook("api", "deployment", "2", now, BLUE.getBytes(UTF_8))))
         .flush();
     CatalogRows.insert(database.writer(), "acme", CatalogRows.SIMULATED);
-    FactStore.updateAll(database.writer());
+    UnmergedFacts.update(database.writer());
     database
         .writer()
         .text(

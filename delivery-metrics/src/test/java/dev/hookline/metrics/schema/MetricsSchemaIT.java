@@ -105,7 +105,7 @@ class MetricsSchemaIT extends SchemaContract {
                   .get(0)
                   .matches(
                       "v_review_queue|internal_(dora_(changes|deployments|groups)|effort|findings|ignored_reviews|live_comments|longest_jobs"
-                          + "|explained_checks|manifest_paths|mixed_deployments|reported_services|robots|truncated_changes)"));
+                          + "|event_counts|explained_checks|manifest_paths|mixed_deployments|reported_services|robots|truncated_changes)"));
     }
   }
 }

@@ -29,6 +29,7 @@ class CommitChecksIT {
           ('failed', 3, 1, 'merge_group', 'timed_out', 60), ('failed', 4, 1, 'merge_group', 'cancelled', 70),
           ('hung', 5, 1, 'pull_request_target', 'success', 5), ('hung', 6, 1, 'pull_request', 'cancelled', 21600),
           ('unapproved', 7, 1, 'pull_request_target', 'success', 5), ('unapproved', 8, 1, 'pull_request', 'action_required', 0),
+          ('no jobs', 14, 1, 'push', 'failure', NULL), ('no jobs', 14, 2, 'push', 'success', 20),
           ('skipped', 9, 1, 'push', 'skipped', 1),
           ('passed', 10, 1, 'push', 'skipped', 1), ('passed', 11, 1, 'push', 'success', 300),
           ('passed', 12, 1, 'schedule', 'failure', 999), ('only manual', 13, 1, 'workflow_dispatch', 'success', 9))
@@ -79,6 +80,19 @@ class CommitChecksIT {
   }
 
   @Test
+  void aCommitWithAnUnknownRunTimeIsLeftOutOfTheMedianWithAReason() {
+    PanelFilter filter =
+        PanelFilter.of(
+            "acme", Instant.parse("2026-02-01T00:00:00Z"), Instant.parse("2026-03-01T00:00:00Z"));
+    PanelReader reader = new PanelReader(client, PeopleVisibility.HIDDEN);
+
+    assertThat(reader.panel(Panels.all().get("ci-summary"), filter).rows().get(2).get(2).text())
+        .isEqualTo("median of 2 successful commits; 1 more whose jobs are not known");
+    assertThat(reader.explain(Panels.explanations().get("run-time"), filter, "", 1).notCounted())
+        .contains("1 jobs not known");
+  }
+
+  @Test
   void theWorstLastAttemptDecides() {
     assertThat(
             client.strings(
@@ -90,6 +104,7 @@ class CommitChecksIT {
             "('failed',false,70,3)",
             "('hung',NULL,21600,6)",
             "('unapproved',NULL,5,8)",
+            "('no jobs',true,NULL,14)",
             "('skipped',NULL,1,9)",
             "('passed',true,300,11)");
   }
@@ -121,6 +136,6 @@ class CommitChecksIT {
             .panel(Panels.all().get("ci-summary"), PanelsIT.filter("acme"));
 
     assertThat(tiles.rows().get(1).get(2).text())
-        .isEqualTo("2 of 3 commits, 1 after a re-run; 1 more cancelled");
+        .isEqualTo("3 of 4 commits, 2 after a re-run; 1 more cancelled");
   }
 }

@@ -97,12 +97,12 @@ class DoraSummaryTest {
 
   @ParameterizedTest
   @CsvSource({"0, false", "3, true"})
-  void changesFromGitSayWhatASquashHides(int changes, boolean hasNote) throws IOException {
+  void changesFromGitSayWhereTheirLeadTimeStarts(int changes, boolean hasNote) throws IOException {
     String rows = "[{\"span\": \"total\", \"git_changes\": " + changes + "}]";
     Instant now = day("2026-03-30");
     PanelFilter filter = PanelFilter.of("acme", day("2026-03-02"), now);
     List<String> notes = DoraSummary.of(new ObjectMapper().readTree(rows), filter, now).notes();
-    assertThat(notes.stream().anyMatch(note -> note.contains("A squash hides"))).isEqualTo(hasNote);
+    assertThat(notes.stream().anyMatch(note -> note.contains("author date"))).isEqualTo(hasNote);
   }
 
   /** One service was deployed 8 times in the four weeks from 2 March, and 4 times before. */

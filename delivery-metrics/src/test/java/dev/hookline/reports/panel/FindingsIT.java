@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.clients.clickhouse.SqlFiles;
 import dev.hookline.factstore.FactStore;
 import dev.hookline.findings.FindingStore;
 import dev.hookline.panels.PeopleVisibility;
@@ -24,6 +25,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -149,6 +151,21 @@ class FindingsIT {
     assertThat(shiftsOfDailyDeployments("connected", "service = 'shop' OR day < 80")).isEmpty();
     assertThat(shiftsOfDailyDeployments("retired", "service = 'shop' OR day > 80")).isEmpty();
     assertThat(shiftsOfDailyDeployments("silent", "day NOT BETWEEN 21 AND 97")).isEmpty();
+  }
+
+  @Test
+  void anEventJustAfterLocalMidnightBelongsToTheNewWeek() {
+    run(
+        """
+        INSERT INTO normalized_events (org, source, event_time)
+        SELECT {org:String}, 'github', toDateTime('2026-12-14 00:05:00', 'Asia/Kathmandu')""",
+        "nepal");
+    Sql silent =
+        Sql.of(new SqlFiles(getClass(), "dev/hookline/findings").read("silent-weeks.sql"))
+            .bindAll(Map.of("org", "nepal", "tz", "Asia/Kathmandu", "weeks", 2, "now", MONDAY))
+            .bind("from", Instant.parse("2026-12-06T18:15:00Z"));
+
+    assertThat(client.list(silent, Integer.class)).containsExactly(0);
   }
 
   @Test

@@ -1,23 +1,29 @@
 package dev.hookline.reports.panel;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.hookline.cli.Terminal;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.contract.EventIdentity;
-import dev.hookline.factstore.FactStore;
+import dev.hookline.metrics.cli.FindingsCommand;
 import dev.hookline.panels.Cell;
 import dev.hookline.panels.Panel;
 import dev.hookline.panels.PeopleVisibility;
 import dev.hookline.panels.ResultTable;
+import dev.hookline.reports.api.FindingsAnswer;
 import dev.hookline.reports.testing.CatalogRows;
+import dev.hookline.reports.testing.UnmergedFacts;
 import dev.hookline.schema.EventLoader;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.simulator.acme.OrganisationHistory;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.testsupport.junit.ServersExtension;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -117,6 +123,15 @@ class PanelsIT {
       FROM numbers(115)
       """;
 
+  /** An event every 7 minutes for 300 days, and every third has no time in its payload. */
+  private static final String EVENTS =
+      """
+      INSERT INTO normalized_events (org, source, event_type, event_id, event_time, payload_time)
+      SELECT 'steady', 'github', 'push', toString(number), toDateTime('2025-07-01', 'UTC') + number * 420 AS at,
+          if(number % 3 = 0, toDateTime(0, 'UTC'), at)
+      FROM numbers(61700)
+      """;
+
   private static ClickHouseClient client;
   private static PanelReader reader;
 
@@ -133,8 +148,8 @@ class PanelsIT {
             END.minusSeconds(3_600))
         .flush();
     CatalogRows.insert(client, "acme", CatalogRows.SIMULATED);
-    FactStore.updateAll(client);
-    Stream.of(DEPLOYMENTS, CHANGES, UNDEPLOYED, BUGS, JOBS, QUEUE, FINDINGS)
+    UnmergedFacts.update(client);
+    Stream.of(DEPLOYMENTS, CHANGES, UNDEPLOYED, BUGS, JOBS, QUEUE, FINDINGS, EVENTS)
         .forEach(sql -> client.text(sql, "TSV"));
     reader = new PanelReader(client, PeopleVisibility.HIDDEN);
   }
@@ -270,6 +285,19 @@ class PanelsIT {
   }
 
   @Test
+  void findingsDoNotBlameTheDataForFiltersThatExcludeEachOther() {
+    ByteArrayOutputStream printed = new ByteArrayOutputStream();
+    PrintStream out = new PrintStream(printed, true, UTF_8);
+
+    FindingsCommand.print(
+        new Terminal(out, out, false, 0),
+        "large",
+        FindingsAnswer.read(client, "large", "s8", "s9"));
+
+    assertThat(printed.toString(UTF_8)).startsWith("Nothing was tested for these filters");
+  }
+
+  @Test
   void theColumnsOfAnAuditAddUp() {
     client.text(
         """
@@ -284,6 +312,20 @@ class PanelsIT {
         .containsExactly("700", "559", "133", "7", "1");
     assertThat(texts(rows("audits", filter("acme")).get(1), "result", "duplicates_dropped"))
         .containsExactly("not settled", "–");
+  }
+
+  @Test
+  void theNewestAuditIsListedEvenWithoutEvents() {
+    client.text(
+        """
+        INSERT INTO audits (audited_at, continuous, settled, ok, accepted, invented)
+        SELECT toDateTime('2026-05-05', 'UTC') + number * 60, 1, 1, number != 1, number = 0, number = 1 FROM numbers(4)
+        """,
+        "TSV");
+
+    assertThat(rows("audits", filter("acme", "from", "2026-05-04", "to", "2026-05-11")))
+        .extracting(row -> row.get("audited_at").text().substring(11) + row.get("result").text())
+        .containsExactly("00:03good", "00:01wrong", "00:00good");
   }
 
   @Test
@@ -444,6 +486,64 @@ class PanelsIT {
     ResultTable onlyInactive = table("waiting-for-review", filter("large", "service", "s2"));
     assertThat(onlyInactive.rows()).isEmpty();
     assertThat(onlyInactive.notes()).containsExactly(inactive);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "Australia/Adelaide, day, 2025-10-01, 2026-04-10",
+    "Asia/Kathmandu, day, 2026-02-02, 2026-02-09",
+    "America/St_Johns, week, 2026-02-04, 2026-03-20",
+    "Asia/Kolkata, month, 2025-08-15, 2026-03-02",
+    "America/Santiago, day, 2025-09-05, 2025-09-10",
+    "UTC, day, 100min, 20min",
+    "UTC, day, 50min, 20min"
+  })
+  void theStoredEventsAreThoseOfEachLocalPeriod(String tz, String period, String from, String to) {
+    PanelFilter filter = filter("steady", "tz", tz, "period", period, "from", from, "to", to);
+    String recount =
+        """
+        SELECT toDate(dateTrunc({period:String}, event_time, {tz:String})) AS period_start, count() AS events
+        FROM v_events WHERE org = {org:String}
+            AND event_time >= {from:DateTime64(3, 'UTC')} AND event_time < {to:DateTime64(3, 'UTC')}
+        GROUP BY ALL ORDER BY ALL""";
+    JsonNode expected = client.query(filter.bind(recount)).path("data");
+    long total = expected.valueStream().mapToLong(row -> row.path("events").asLong()).sum();
+
+    assertThat(table("events", filter).toJson().path("rows")).isNotEmpty().isEqualTo(expected);
+    JsonNode ofType = rows("event-types", filter).get(0).get("events").value();
+    assertThat(ofType.asLong()).isEqualTo(total);
+    assertExplained("events", filter, ofType);
+  }
+
+  @Test
+  void aLongRangeReadsOnlyTheEventsNearTheEndsOfItsPeriods() {
+    client.execute(
+        Sql.of(
+            """
+            INSERT INTO normalized_events (org, source, event_type, event_id, event_time, payload_time)
+            SELECT 'busy', 'github', 'push', toString(number), toDateTime('2026-01-01', 'UTC') + number * 20 AS at, at
+            FROM numbers(250000)"""));
+    PanelFilter filter =
+        filter("busy", "tz", "Asia/Kathmandu", "from", "2026-01-02", "period", "month");
+    JsonNode result = client.query(filter.bind(Panels.all().get("events").sql()));
+
+    assertThat(result.at("/data/0/events").asLong()).isEqualTo(30 * 4_320);
+    assertThat(result.at("/statistics/rows_read").asLong()).isBetween(1L, 60_000L);
+  }
+
+  @Test
+  void anExplanationHasTheReasonOfEachExcludedRowAsAValue() {
+    JsonNode rows =
+        reader
+            .explain(Panels.explanations().get("deployment-frequency"), filter("acme"), "", 10)
+            .table()
+            .toJson()
+            .path("rows");
+
+    assertThat(rows)
+        .filteredOn(row -> !row.path("counted").asBoolean())
+        .isNotEmpty()
+        .allMatch(row -> !row.path("note").asText().isEmpty());
   }
 
   @Test

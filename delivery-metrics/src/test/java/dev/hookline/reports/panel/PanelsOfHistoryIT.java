@@ -7,9 +7,9 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.hookline.clients.clickhouse.Sql;
-import dev.hookline.factstore.FactStore;
 import dev.hookline.panels.Panel;
 import dev.hookline.panels.TimeRange;
+import dev.hookline.reports.testing.UnmergedFacts;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.simulator.acme.OrganisationHistory;
 import dev.hookline.standalone.servers.ServerType;
@@ -80,7 +80,7 @@ class PanelsOfHistoryIT {
                 .withNoise()
                 .webhooks())
         .flush();
-    FactStore.updateAll(database.writer());
+    UnmergedFacts.update(database.writer());
   }
 
   @Test

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
-import dev.hookline.factstore.FactStore;
 import dev.hookline.panels.EventLog;
 import dev.hookline.panels.PeopleVisibility;
 import dev.hookline.panels.TimeRange;
+import dev.hookline.reports.testing.UnmergedFacts;
 import dev.hookline.reports.trace.LongestWait;
 import dev.hookline.reports.trace.TraceReader;
 import dev.hookline.schema.MigratedDatabase;
@@ -66,7 +66,7 @@ class SearchIT {
   static void insertEvents() {
     database = MigratedDatabase.empty(SERVERS.clickHouse());
     database.events().addAll("acme", HISTORY.webhooks.stream()).flush();
-    FactStore.updateAll(database.writer());
+    UnmergedFacts.update(database.writer());
     analyst = database.analyst();
     DELIVERIES.forEach(insert -> database.writer().text(insert, "TSV"));
   }
@@ -182,6 +182,7 @@ class SearchIT {
         SELECT 'large', 'shop', lower(hex(MD5(toString(number)))), concat('d', toString(number)), now() - number * 200 AS at, at
         FROM numbers(200000) SETTINGS materialize_skip_indexes_on_insert = 0""",
         "TSV");
+    writer.text("SYSTEM START MERGES normalized_events", "TSV"); // a mutation needs them
     for (String index : List.of("by_event_id", "by_delivery_id", "by_receipt")) {
       writer.text("ALTER TABLE normalized_events MATERIALIZE INDEX " + index, "TSV");
     }

@@ -10,7 +10,6 @@ import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.facts.catalog.Catalog;
 import dev.hookline.facts.catalog.Patterns;
-import dev.hookline.factstore.FactStore;
 import dev.hookline.panels.PeopleVisibility;
 import dev.hookline.reports.panel.NameLookup;
 import dev.hookline.reports.panel.PanelFilter;
@@ -18,6 +17,7 @@ import dev.hookline.reports.panel.PanelReader;
 import dev.hookline.reports.panel.Panels;
 import dev.hookline.reports.panel.WarningReader.Warning;
 import dev.hookline.reports.testing.CatalogRows;
+import dev.hookline.reports.testing.UnmergedFacts;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.testsupport.junit.ServersExtension;
@@ -252,7 +252,7 @@ class AssumptionsIT {
     for (String insert : inserts.split(";\n", 0)) {
       database.writer().text(insert, "TSV");
     }
-    FactStore.updateAll(database.writer());
+    UnmergedFacts.update(database.writer());
     PanelFilter filter = PanelFilter.of("k8s", Instant.parse("2026-03-01T00:00:00Z"), NOW);
     String failed =
         "SELECT deployment_id FROM v_deployments WHERE org = 'k8s' AND failed ORDER BY 1";
@@ -274,7 +274,7 @@ class AssumptionsIT {
       }
     }
     CatalogRows.insert(database.writer(), "k8s", edited.toString());
-    FactStore.updateAll(database.writer());
+    UnmergedFacts.update(database.writer());
 
     assertThat(database.analyst().text(failed, "TSV").lines()).containsExactly("3", "4");
     assertThat(warnings("dora", filter))
@@ -350,7 +350,7 @@ class AssumptionsIT {
                 "INSERT INTO catalogs (org, document, version) SELECT 'acme', {json:String}, {version:UInt64}")
             .bind("json", catalog.toString())
             .bind("version", ++catalogVersion));
-    FactStore.updateAll(writer);
+    UnmergedFacts.update(writer);
   }
 
   private static Assumptions read(PeopleVisibility people) {

@@ -106,6 +106,14 @@ class GuessAssumptionsIT {
   }
 
   @Test
+  void theSquashesOfACloneShowTheTimeFromTheirMerge() {
+    assertThat(warnings("squash", "dora"))
+        .singleElement()
+        .asString()
+        .contains("1 commit ", "From the merge to the deployment, the median is 5 h");
+  }
+
+  @Test
   void aQuickPersonIsNoRobot() throws IOException {
     assertThat(guesses("quick-team").readRobots().words()).as("the others are quick too").isEmpty();
     assertThat(guesses("few").readRobots().words()).as("19 first reviews").isEmpty();
@@ -122,7 +130,15 @@ class GuessAssumptionsIT {
     assertThat(warnings("flux", "dora"))
         .contains(
             "The commits of 8 deployments seem to belong to a repository of manifests, not to that of the code.")
+        .anyMatch(text -> text.startsWith("For 8 deployments, it is a guess"))
         .noneMatch(text -> text.contains("token"));
+    assertThat(
+            new PanelReader(database.analyst(), PeopleVisibility.HIDDEN)
+                .explain(Panels.explanations().get("deployment-frequency"), filter("flux"), "", 10)
+                .table()
+                .rows())
+        .extracting(row -> row.get(2).text() + ", " + row.get(3).text())
+        .containsOnly("yes, by a guess");
 
     follow("flux", "repositories", "If larkfield/fleet has its manifests");
 

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
-import dev.hookline.factstore.FactStore;
 import dev.hookline.panels.PeopleVisibility;
 import dev.hookline.reports.correction.CorrectionCheck;
 import dev.hookline.reports.setup.CatalogDocument;
 import dev.hookline.reports.testing.CatalogRows;
+import dev.hookline.reports.testing.UnmergedFacts;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.simulator.organisation.Webhook;
 import dev.hookline.standalone.servers.ServerType;
@@ -50,7 +50,7 @@ class CorrectedPagesIT {
             report("incident", "down", "web", "opened_at"));
     database.events().addAll("acme", reports).flush();
     CatalogRows.insert(database.writer(), "acme", CATALOG);
-    FactStore.updateAll(database.writer());
+    UnmergedFacts.update(database.writer());
     ClickHouseClient analyst = database.analyst();
     TraceReader reader =
         new TraceReader(analyst, "acme", PeopleVisibility.VISIBLE, ZoneOffset.UTC, Instant.now());

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
-import dev.hookline.factstore.FactStore;
 import dev.hookline.panels.PeopleVisibility;
 import dev.hookline.reports.panel.ExplanationResult;
 import dev.hookline.reports.panel.NameLookup;
@@ -14,6 +13,7 @@ import dev.hookline.reports.panel.Panels;
 import dev.hookline.reports.search.Search;
 import dev.hookline.reports.search.SearchResult;
 import dev.hookline.reports.testing.CatalogRows;
+import dev.hookline.reports.testing.UnmergedFacts;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.simulator.organisation.SimulatedOrganisation;
 import dev.hookline.simulator.organisation.SimulatedPullRequest.MergeMethod;
@@ -59,16 +59,21 @@ class GuessedLinksIT {
     SimulatedRepository shop = acme.repository("shop");
     User author = acme.user("ada");
     shop.push(author, hoursAgo(4), "main", shop.commit(author, hoursAgo(5), "a").message("Round"));
-    webhooks.add(report("cart", hoursAgo(3), ", \"commit\": \"" + shop.head() + "\""));
+    String commit = ", \"commit\": \"" + shop.head() + "\"";
+    webhooks.add(report("cart", hoursAgo(3), commit));
+    List<Webhook> proven = new ArrayList<>(webhooks);
+    proven.add(report("web", hoursAgo(2), commit));
     webhooks.add(report("web", hoursAgo(2), ""));
     MigratedDatabase database = MigratedDatabase.empty(SERVERS.clickHouse());
     database
         .events()
         .addAll("lossy", withoutTheEventOfAMerge().stream())
         .addAll("acme", webhooks.stream())
+        .addAll("proven", proven.stream())
         .flush();
     CatalogRows.insert(database.writer(), "acme", CATALOG);
-    FactStore.updateAll(database.writer());
+    CatalogRows.insert(database.writer(), "proven", CATALOG);
+    UnmergedFacts.update(database.writer());
     analyst = database.analyst();
     reader = new TraceReader(analyst, "acme", PeopleVisibility.VISIBLE, ZoneOffset.UTC, now);
     change = Search.find(analyst, "acme", "Round", ZoneOffset.UTC, now).changes().get(0);
@@ -85,6 +90,16 @@ class GuessedLinksIT {
     assertThat(page.answer())
         .startsWith("Probably live in cart")
         .contains("Its deployment is a guess.", REMEDY);
+  }
+
+  @Test
+  void aGuessThatWasDeletedIsGoneBeforeThePartsMerge() {
+    TraceReader proven =
+        new TraceReader(analyst, "proven", PeopleVisibility.VISIBLE, ZoneOffset.UTC, now);
+
+    assertThat(proven.change(change.key()).orElseThrow().answer())
+        .startsWith("Live in cart and web")
+        .doesNotContain("guess");
   }
 
   @Test
@@ -114,8 +129,9 @@ class GuessedLinksIT {
   void theLeadTimeOfAServiceMarksItsOwnGuesses() {
     ExplanationResult proven = explainLeadTime("cart");
     assertThat(proven.about() + proven.table()).doesNotContain("guess");
-    assertThat(explainLeadTime("web").toString())
-        .contains("yes, by a guess", "what would prove it");
+    ExplanationResult guessed = explainLeadTime("web");
+    assertThat(guessed.about()).contains("what would prove it");
+    assertThat(guessed.table().toJson().at("/rows/0/note").asText()).isEqualTo("by a guess");
   }
 
   @Test

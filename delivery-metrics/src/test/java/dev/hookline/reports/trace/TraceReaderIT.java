@@ -7,7 +7,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.hookline.clients.Numbers;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.facts.catalog.Catalog;
-import dev.hookline.factstore.FactStore;
 import dev.hookline.panels.PeopleVisibility;
 import dev.hookline.reports.correction.CorrectionCheck;
 import dev.hookline.reports.panel.NameLookup;
@@ -18,7 +17,12 @@ import dev.hookline.reports.search.Search;
 import dev.hookline.reports.search.SearchResult;
 import dev.hookline.reports.setup.CatalogDocument;
 import dev.hookline.reports.testing.TraceHistory;
+import dev.hookline.reports.testing.UnmergedFacts;
 import dev.hookline.schema.MigratedDatabase;
+import dev.hookline.simulator.organisation.SimulatedCommit;
+import dev.hookline.simulator.organisation.SimulatedOrganisation;
+import dev.hookline.simulator.organisation.SimulatedRepository;
+import dev.hookline.simulator.organisation.User;
 import dev.hookline.simulator.organisation.Webhook;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.testsupport.junit.ServersExtension;
@@ -29,6 +33,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -37,6 +42,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Tests the content of the pages of changes, deployments and incidents, using {@link TraceHistory}.
@@ -57,8 +64,8 @@ class TraceReaderIT {
     now = Instant.now();
     MigratedDatabase database = MigratedDatabase.empty(SERVERS.clickHouse());
     TraceHistory.addTo(database);
-    database.events().addAll("undone", rollback()).flush();
-    FactStore.updateAll(database.writer());
+    database.events().addAll("undone", rollback()).addAll("returned", returns()).flush();
+    UnmergedFacts.update(database.writer());
     analyst = database.analyst();
     reader = reader(TraceHistory.ORG, PeopleVisibility.VISIBLE);
     pages =
@@ -81,6 +88,80 @@ class TraceReaderIT {
             "3",
             "'opened_at': '2026-03-02T10:30:00Z', 'resolved_at': '2026-03-02T12:00:00Z'"),
         report("deployment", "4", fields.formatted("a".repeat(40), "11:00")));
+  }
+
+  /**
+   * Returns a repository for each order in which commits are deployed, one an hour from 10:00. The
+   * commits a to e follow each other on main, h is a hotfix of a, and a capital letter goes to a
+   * second environment. The change is c.
+   */
+  private static Stream<Webhook> returns() {
+    List<Webhook> webhooks = new ArrayList<>();
+    SimulatedOrganisation acme = new SimulatedOrganisation("acme", 1, webhooks::add);
+    User ada = acme.user("ada");
+    Instant day = Instant.parse("2026-03-02T00:00:00Z");
+    for (String order :
+        List.of(
+            "acade",
+            "acac",
+            "acaade",
+            "acdade",
+            "acdcde",
+            "acbde",
+            "acahde",
+            "acadae",
+            "aAcCade",
+            "aAcCaADe")) {
+      SimulatedRepository repository = acme.repository("r" + webhooks.size());
+      Map<Character, String> shas = new HashMap<>();
+      Instant at = day;
+      for (char name : "ahbcde".toCharArray()) {
+        at = at.plusSeconds(3_600);
+        SimulatedCommit commit =
+            repository.commit(ada, at, "a").message(name == 'c' ? order + " ships" : "Other");
+        repository.push(ada, at, name == 'h' ? "hotfix/a" : "main", commit);
+        shas.put(name, commit.sha());
+      }
+      for (int i = 0; i < order.length(); i++) {
+        char name = order.charAt(i);
+        at = day.plusSeconds((10 + i) * 3_600L);
+        String environment = Character.isUpperCase(name) ? "prod-us" : "prod-eu";
+        repository
+            .deploy(at, environment, shas.get(Character.toLowerCase(name)))
+            .status(at, "success");
+      }
+    }
+    return webhooks.stream();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "acade, 13:00, true",
+    "acac, 13:00, true",
+    "acaade, 14:00, true",
+    "acdade, 14:00, true",
+    "acdcde, 11:00, false",
+    "acbde, 13:00, true",
+    "acahde, 14:00, true",
+    "acadae, 15:00, true",
+    "aAcCade, 12:00, false",
+    "aAcCaADe, 16:00, true"
+  })
+  void aChangeIsLiveSinceItReturnedAfterARollback(String order, String since, boolean returned) {
+    SearchResult.Change found =
+        Search.find(analyst, "returned", order + " ships", ZoneOffset.UTC, now).changes().stream()
+            .filter(change -> change.title().startsWith(order + " "))
+            .findFirst()
+            .orElseThrow();
+    TracePage page = reader("returned", PeopleVisibility.HIDDEN).change(found.key()).orElseThrow();
+
+    assertThat(page.answer()).containsPattern("^Live in \\S+ since [^;]*" + since);
+    assertThat(found.since()).contains("T" + since);
+    assertThat(page.timeline().steps())
+        .filteredOn(step -> step.label().text().startsWith("Deployed again"))
+        .extracting(step -> step.label().link())
+        .isEqualTo(
+            returned ? List.of("deployment:" + found.live().get(0).deploymentKey()) : List.of());
   }
 
   private static Webhook report(String type, String id, String fields) {
@@ -173,7 +254,7 @@ class TraceReaderIT {
   }
 
   @Test
-  void aDeploymentAndItsIncidentSayThatTheirLinkIsAGuess() {
+  void aDeploymentItsChangeAndItsIncidentSayThatTheirLinkIsAGuess() {
     TracePage deployment = reader.deployment(keyOfStep("Deployed to web")).orElseThrow();
     TracePage incident = reader.incident(keyOfStep("Incident opened")).orElseThrow();
 
@@ -187,6 +268,8 @@ class TraceReaderIT {
         .isEqualTo(
             "Resolved after 2 h 20 min; the likely cause is the deployment of web 40 min before it.");
     assertThat(incident.toString()).contains("Found by time", "3 h from the deployment");
+    assertThat(pages.get(0).timeline().notes()).anyMatch(note -> note.contains("likely cause"));
+    assertThat(pages.get(5).timeline().notes()).noneMatch(note -> note.contains("likely cause"));
   }
 
   @Test

@@ -3,10 +3,10 @@ package dev.hookline.reports.trace;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
-import dev.hookline.factstore.FactStore;
 import dev.hookline.panels.PeopleVisibility;
 import dev.hookline.reports.search.Search;
 import dev.hookline.reports.search.SearchResult;
+import dev.hookline.reports.testing.UnmergedFacts;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.simulator.organisation.SimulatedOrganisation;
 import dev.hookline.simulator.organisation.SimulatedRepository;
@@ -38,7 +38,7 @@ class UnseenReviewsIT {
     shop.push(author, now, "fix", shop.commit(author, now, "a"));
     MigratedDatabase database = MigratedDatabase.empty(SERVERS.clickHouse());
     database.events().addAll("acme", webhooks.stream()).flush();
-    FactStore.updateAll(database.writer());
+    UnmergedFacts.update(database.writer());
     ClickHouseClient analyst = database.analyst();
 
     SearchResult.Change change =

@@ -1,6 +1,6 @@
 INSERT INTO repositories (org, source, repo_id, name, default_branch, version)
 SELECT *, 'main', 2 FROM values(
-    ('clone', 'git', 1, 'acme/sdk'), ('robot', 'github', 1, 'acme/gui'), ('person', 'github', 1, 'acme/gui'),
+    ('clone', 'git', 1, 'acme/sdk'), ('squash', 'git', 1, 'acme/sdk'), ('robot', 'github', 1, 'acme/gui'), ('person', 'github', 1, 'acme/gui'),
     ('few', 'github', 1, 'acme/gui'), ('quick-team', 'github', 1, 'acme/gui'), ('gitea', 'gitea', 1, 'acme/shop'),
     ('argo', 'github', 1, 'acme/orders'), ('argo', 'github', 2, 'acme/fleet'),
     ('namesake', 'github', 1, 'acme/orders'), ('namesake', 'github', 2, 'acme/fleet'), ('teams', 'github', 1, 'acme/shop'));
@@ -16,6 +16,10 @@ SELECT 'clone', 'git', 1, 'import', n, lower(hex(SHA1(toString(n)))), if(n = 1, 
 FROM (SELECT number + 1 AS n, number >= 10 OR number % 2 = 1 AS is_robot, if(number < 10, intDiv(number, 2), number - 5) AS day FROM numbers(30));
 INSERT INTO tags (org, source, repo_id, name, sha, pushed_at)
 SELECT org, source, repo_id, concat('v1.0.', toString(position)), sha, pushed_at + 30 FROM commits WHERE author = 'SDK Tools';
+INSERT INTO commits (org, source, repo_id, event_id, sha, on_default_branch, branch, subject, pull_request_numbers, pushed_at, authored_at)
+SELECT 'squash', 'git', 1, 'import', repeat('a', 40), true, 'main', 'Fix (#12)', ['12'], toDateTime('2026-10-05', 'UTC') AS at, at;
+INSERT INTO tags (org, source, repo_id, name, sha, pushed_at)
+SELECT org, source, repo_id, 'v1.0.0', sha, pushed_at + 5 * 3600 FROM commits WHERE org = 'squash';
 -- The account checker comments on each pull request after 3 s. A person reviews it after 46 hours, or in the quick team after 20 s.
 INSERT INTO accounts (org, source, kind, account_id, login)
 SELECT arrayJoin(['robot', 'person', 'few', 'quick-team', 'teams']), 'github', 'human', * FROM values(('1', 'ada'), ('2', 'grace'), ('3', 'checker'));
@@ -47,8 +51,8 @@ SELECT 'gitea', 'gitea', 1, 'topic', number + 1, repeat(toString(number + 2), 40
 FROM numbers(5);
 INSERT INTO pull_requests (org, source, repo_id, number, id, author_id, state, base_ref, head_ref, head_sha, head_repo_id, merge_commit_sha, created_at, merged_at, closed_at)
 SELECT 'gitea', 'gitea', 1, 1, 1, '1', 'merged', 'main', 'topic', repeat('6', 40), 1, repeat('c', 40), toDateTime('2026-10-05 08:10:00', 'UTC') AS at, at + 600, at + 600;
-INSERT INTO deployment_reports (org, source, id, service, commit, environment, status, at)
-SELECT c1, c2, c3, c4, repeat(c5, 40), 'production', 'success', toDateTime('2026-10-05 10:00:00', 'UTC') FROM values(
+INSERT INTO deployment_reports (org, source, id, service, commit, environment, status, at, deployed_version)
+SELECT c1, c2, c3, c4, repeat(c5, 40), 'production', 'success', toDateTime('2026-10-05 10:00:00', 'UTC'), '1.2.0' FROM values(
     ('argo', 'api', '1', 'orders-prod', 'b'), ('namesake', 'api', '1', 'orders', 'b'),
     ('teams', 'api', '1', 'shop', 'c'), ('gitea', 'api', '1', 'shop', 'c'),
     ('helm', 'flux', '20261005-aaaaaaaaaaaa-100000', 'cart', ''), ('helm', 'flux', '20261005-bbbbbbbbbbbb-100000', 'search', ''),

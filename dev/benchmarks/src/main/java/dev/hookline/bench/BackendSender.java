@@ -10,19 +10,23 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Posts events to the {@code custom-backend} source of the {@code bench} organisation. Thread-safe.
+ * Posts events of the {@code bench} organisation, by default to {@code custom-backend}.
+ * Thread-safe.
  */
 final class BackendSender {
-  private static final String TOKEN = UUID.randomUUID().toString();
+  static final String TOKEN = UUID.randomUUID().toString();
 
-  private final URI url;
+  private final URI gateway;
 
   BackendSender(Installation installation) {
-    this.url = installation.gateway().resolve("/webhooks/custom-backend/bench");
+    this.gateway = installation.gateway();
   }
 
   /**
@@ -32,9 +36,9 @@ final class BackendSender {
     return Files.writeString(
         directory.root().resolve("gateway.yaml"),
         Files.readString(Benchmark.ROOT.resolve("conf/demo.yaml"))
-            + "  bench: {secrets: {custom-backend: ["
-            + TOKEN
-            + "]}}\n");
+            + Stream.concat(Stream.of("custom-backend"), ModelTraffic.SOURCES.stream())
+                .map(source -> source + ": [" + TOKEN + "]")
+                .collect(Collectors.joining(", ", "  bench: {secrets: {", "}}\n")));
   }
 
   /**
@@ -42,7 +46,13 @@ final class BackendSender {
    * accepted.
    */
   void send(byte[] body) {
-    for (int attempt = 1; post(body) != HttpURLConnection.HTTP_OK; attempt++) {
+    send("custom-backend", Map.of("Authorization", "Bearer " + TOKEN), body);
+  }
+
+  /** Like {@link #send(byte[])}, for any source of the organisation. */
+  void send(String source, Map<String, String> headers, byte[] body) {
+    URI url = gateway.resolve("/webhooks/" + source + "/bench");
+    for (int attempt = 1; post(url, headers, body) / 100 != 2; attempt++) {
       if (attempt == 10) {
         throw HooklineException.error("the gateway keeps refusing a request; see target/bench");
       }
@@ -54,15 +64,15 @@ final class BackendSender {
    * Posts a body once, and returns the HTTP status. It uses HttpURLConnection, because newer
    * clients would take much CPU time away from the stack that is being measured.
    */
-  private int post(byte[] body) {
+  private static int post(URI url, Map<String, String> headers, byte[] body) {
     try {
       HttpURLConnection request = (HttpURLConnection) url.toURL().openConnection();
       request.setReadTimeout(60_000);
-      request.setRequestProperty("Authorization", "Bearer " + TOKEN);
+      headers.forEach(request::setRequestProperty);
       request.setRequestProperty("Content-Type", "application/json");
       request.setDoOutput(true);
       request.getOutputStream().write(body);
-      if (request.getResponseCode() == HttpURLConnection.HTTP_OK) {
+      if (request.getResponseCode() / 100 == 2) {
         request.getInputStream().close();
       }
       return request.getResponseCode();

@@ -56,9 +56,9 @@ public final class SustainedBench extends Benchmark {
    */
   private static final String SAMPLE =
       """
-      SELECT (SELECT count() FROM normalized_events) AS events, (SELECT count() FROM typed_payments) AS typed, (%s) AS rollup,
+      SELECT (SELECT count() FROM normalized_events WHERE source = 'custom-backend') AS events, (SELECT count() FROM typed_payments) AS typed, (%s) AS rollup,
           (SELECT now() - toDateTime(max(received_at)) FROM hookline_own.payments_current) AS state_seconds,
-          (SELECT now() - toDateTime(ifNull(max(complete_until), now())) FROM v_audits) AS audit_seconds,
+          (SELECT least(uptime(), now() - toDateTime(ifNull(maxOrNull(complete_until), now()))) FROM v_audits) AS audit_seconds,
           (SELECT count() FROM system.parts WHERE active AND database <> 'system') AS parts"""
           .formatted(ROLLUP_CENTS);
 
@@ -77,6 +77,15 @@ public final class SustainedBench extends Benchmark {
   @Option(names = "--window", description = "The rollup's window.")
   private String window = "1h";
 
+  @Option(
+      names = "--models",
+      paramLabel = "RATE",
+      description =
+          "Also send this many single events a second into the default tables of GitHub, Jira and Stripe.")
+  private int modelRate;
+
+  private final AtomicLong scheduledForModels = new AtomicLong();
+  private final AtomicLong sentToModels = new AtomicLong();
   private final AtomicLong scheduled = new AtomicLong();
   private final AtomicLong sent = new AtomicLong();
 
@@ -91,20 +100,38 @@ public final class SustainedBench extends Benchmark {
       Path folder = Files.createDirectories(directory.data("tables"));
       Files.writeString(folder.resolve("payments.yaml"), TABLE);
       Files.writeString(folder.resolve("revenue.yaml"), ROLLUP.formatted(window));
+      if (modelRate > 0) {
+        ModelTraffic.writeFiles(folder);
+      }
       if (!new UserTableMigrator(client, this::progress).apply(folder, "")) {
         throw HooklineException.error("the tables could not be created");
       }
       CpuTimes cpu = CpuTimes.of(stack.processes());
       long start = System.nanoTime();
-      CompletableFuture<Void> sending = startSenders(stack, start);
+      BackendSender sender = new BackendSender(stack.installation());
+      ModelTraffic models = new ModelTraffic(sender, client);
+      CompletableFuture<Void> sending =
+          CompletableFuture.allOf(
+              startSenders(() -> send(sender, start)),
+              startSenders(() -> sendToModels(models, start)));
       long auditLag = 0;
       for (int minute = 1; minute <= minutes && !sending.isCompletedExceptionally(); minute++) {
         Thread.sleep((long) Math.max(0, 1000 * (60 * minute - secondsSince(start))));
         auditLag = Math.max(auditLag, printSample(stack, client, minute).auditSeconds());
+        if (modelRate > 0) {
+          progress(
+              "  the models: %d events; highest lag in s: %d"
+                  .formatted(sentToModels.get(), models.lagSeconds()));
+        }
       }
       sending.join();
       report.atLeast("events/s", sent.get() / secondsSince(start), 0.95 * rate);
-      cpu.reportPerEvent("sustained", sent.get(), report);
+      if (modelRate > 0) {
+        report.atLeast(
+            "events/s for the models", sentToModels.get() / secondsSince(start), 0.95 * modelRate);
+        report.add("the models' highest lag at the end, s", (double) models.lagSeconds());
+      }
+      cpu.reportPerEvent("sustained", sent.get() + sentToModels.get(), report);
       report.add("the audit's highest lag, s", (double) auditLag);
       try {
         auditCpu.report(client, Duration.ofMinutes(minutes), report, this::progress);
@@ -146,20 +173,34 @@ public final class SustainedBench extends Benchmark {
     return now;
   }
 
-  private CompletableFuture<Void> startSenders(Supervisor stack, long start) {
-    BackendSender sender = new BackendSender(stack.installation());
+  private static CompletableFuture<Void> startSenders(Runnable sender) {
     ExecutorService threads = Executors.newFixedThreadPool(CONNECTIONS);
     CompletableFuture<?>[] senders = new CompletableFuture<?>[CONNECTIONS];
-    Arrays.setAll(senders, any -> CompletableFuture.runAsync(() -> send(sender, start), threads));
+    Arrays.setAll(senders, any -> CompletableFuture.runAsync(sender, threads));
     threads.shutdown();
     return CompletableFuture.allOf(senders);
   }
 
+  /** Waits until a request is due, and returns false instead if the run ends before that. */
+  private boolean awaitTurn(long start, double dueSeconds) {
+    if (Math.max(dueSeconds, secondsSince(start)) >= 60.0 * minutes) {
+      return false;
+    }
+    LockSupport.parkNanos((long) (1e9 * (dueSeconds - secondsSince(start))));
+    return true;
+  }
+
+  private void sendToModels(ModelTraffic models, long start) {
+    while (modelRate > 0
+        && awaitTurn(start, (double) scheduledForModels.getAndIncrement() / modelRate)) {
+      models.sendOne();
+      sentToModels.incrementAndGet();
+    }
+  }
+
   private void send(BackendSender sender, long start) {
     Random random = ThreadLocalRandom.current();
-    while (secondsSince(start) < 60.0 * minutes) {
-      double dueSeconds = (double) scheduled.getAndAdd(BATCH) / rate;
-      LockSupport.parkNanos((long) (1e9 * (dueSeconds - secondsSince(start))));
+    while (awaitTurn(start, (double) scheduled.getAndAdd(BATCH) / rate)) {
       ByteArrayOutputStream body = new ByteArrayOutputStream();
       for (int i = 0; i < BATCH; i++) {
         String fields = "{\"account\":\"acct_" + random.nextInt(OBJECTS) + "\",\"cents\":1,";

@@ -12,6 +12,7 @@ import dev.hookline.jobs.rows.EventEncoder;
 import dev.hookline.jobs.source.KafkaRecord;
 import dev.hookline.provider.NormalizedEvent;
 import dev.hookline.provider.Normalizer;
+import java.util.function.Consumer;
 import org.apache.flink.api.common.functions.OpenContext;
 import org.apache.flink.metrics.Counter;
 import org.apache.flink.streaming.api.functions.ProcessFunction;
@@ -58,7 +59,6 @@ public final class DecodeWebhook extends ProcessFunction<KafkaRecord, EncodedEve
 
   @Override
   public void open(OpenContext context) {
-    encoder = new EventEncoder(hourlyActivity);
     decodedTotal = getRuntimeContext().getMetricGroup().counter(DECODED_COUNTER);
     rejectedTotal = getRuntimeContext().getMetricGroup().counter(REJECTED_COUNTER);
   }
@@ -66,18 +66,34 @@ public final class DecodeWebhook extends ProcessFunction<KafkaRecord, EncodedEve
   @Override
   public void processElement(
       KafkaRecord kafkaRecord, Context context, Collector<EncodedEvent> out) {
+    decode(
+        kafkaRecord,
+        event -> {
+          decodedTotal.inc();
+          out.collect(event);
+        },
+        reject -> {
+          rejectedTotal.inc();
+          context.output(rejects, reject);
+        });
+  }
+
+  /** Passes a record's event or its reject on. It needs no running job. */
+  public void decode(
+      KafkaRecord kafkaRecord, Consumer<EncodedEvent> valid, Consumer<Reject> rejected) {
+    if (encoder == null) {
+      encoder = new EventEncoder(hourlyActivity);
+    }
     Outcome outcome =
         RecordCodec.decode(kafkaRecord.wire())
             .match(
                 decoded -> encode(decoded.record(), kafkaRecord),
-                rejected -> new Invalid(rejected.reason(), rejected.detail()));
+                bad -> new Invalid(bad.reason(), bad.detail()));
     if (outcome instanceof Invalid invalid) {
-      rejectedTotal.inc();
-      context.output(rejects, Reject.ofRecord(kafkaRecord, invalid.reason(), invalid.detail()));
-      return;
+      rejected.accept(Reject.ofRecord(kafkaRecord, invalid.reason(), invalid.detail()));
+    } else {
+      valid.accept(((Valid) outcome).event());
     }
-    decodedTotal.inc();
-    out.collect(((Valid) outcome).event());
   }
 
   private Outcome encode(WebhookRecord record, KafkaRecord kafkaRecord) {

@@ -156,21 +156,27 @@ public final class DropDuplicates extends KeyedProcessFunction<String, EncodedEv
           deliveryOf(receipt),
           receipt.deliveryId().equals(CustomSources.TIME_MAY_CHANGE) ? 0 : event.payloadTime());
       out.collect(event);
-    } else if (!receipt.retriesDiffer() && hasOtherContent(firstDelivery, receipt)) {
+    } else if (isConflict(firstDelivery, receipt)) {
       conflictTotal.inc();
-      context.output(
-          rejects,
-          Reject.ofConflict(
-              event,
-              ("an earlier delivery of this hook, received at %s, has the same identity and the"
-                      + " content hash %016x…; this one has the content hash %s")
-                  .formatted(
-                      Instant.ofEpochMilli(firstDelivery.receivedAt()),
-                      firstDelivery.hashPrefix(),
-                      receipt.contentHash())));
+      context.output(rejects, conflict(firstDelivery, event));
     } else {
       droppedTotal.inc();
     }
+  }
+
+  static boolean isConflict(FirstDelivery firstDelivery, NormalizedEvent.Receipt receipt) {
+    return !receipt.retriesDiffer() && hasOtherContent(firstDelivery, receipt);
+  }
+
+  static Reject conflict(FirstDelivery firstDelivery, EncodedEvent event) {
+    return Reject.ofConflict(
+        event,
+        ("an earlier delivery of this hook, received at %s, has the same identity and the"
+                + " content hash %016x…; this one has the content hash %s")
+            .formatted(
+                Instant.ofEpochMilli(firstDelivery.receivedAt()),
+                firstDelivery.hashPrefix(),
+                event.receipt().contentHash()));
   }
 
   static FirstDelivery deliveryOf(NormalizedEvent.Receipt receipt) {

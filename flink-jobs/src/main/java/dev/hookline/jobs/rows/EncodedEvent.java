@@ -52,6 +52,9 @@ public record EncodedEvent(
 
   /** Returns this event under its {@link CustomSources#deliveryIdentity}, if it has one. */
   public Optional<EncodedEvent> asDelivery() {
+    if (!identity.contains(CustomSources.SHARED_ID_PREFIX)) {
+      return Optional.empty(); // spares most events the parsing
+    }
     return CustomSources.deliveryIdentity(EventIdentity.parse(identity), receipt.deliveryId())
         .map(
             own ->

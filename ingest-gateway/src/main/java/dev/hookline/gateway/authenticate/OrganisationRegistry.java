@@ -79,6 +79,11 @@ public final class OrganisationRegistry {
       Map<String, OrganisationConfig> organisations, GatewayMetrics metrics) {
     this.metrics = metrics;
     replace(organisations);
+    metrics.refusalLog.configure(
+        this::provider,
+        text ->
+            allSecrets().stream()
+                .anyMatch(usage -> text.contains(usage.secret().value().reveal())));
   }
 
   /** Replaces all organisations at once. Unchanged secrets and rate limits keep their state. */
@@ -170,11 +175,6 @@ public final class OrganisationRegistry {
 
   Optional<TokenBucket> rateLimit(String org) {
     return Optional.ofNullable(entries.get(org)).flatMap(Entry::bucket);
-  }
-
-  /** Describes the refused deliveries since the gateway started. */
-  public ArrayNode describeRefusals() {
-    return metrics.refusals.describe();
   }
 
   void offerSecret(Delivery handshake, String value) {

@@ -4,7 +4,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.SequencedMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
@@ -23,7 +23,7 @@ public final class InMemoryIdempotencyStore implements IdempotencyStore {
   private final Clock clock;
   private final ClaimTtls ttls;
   private final int capacity;
-  private final Map<ClaimKey, State> states = new LinkedHashMap<>();
+  private final SequencedMap<ClaimKey, State> states = new LinkedHashMap<>();
 
   /** Creates an empty store. */
   public InMemoryIdempotencyStore(Clock clock, ClaimTtls ttls) {
@@ -48,22 +48,18 @@ public final class InMemoryIdempotencyStore implements IdempotencyStore {
   }
 
   @Override
-  public synchronized CompletableFuture<Transition> complete(ClaimKey key, String contentHash) {
+  public synchronized CompletableFuture<Void> complete(ClaimKey key, String contentHash) {
     put(key, new ClaimOutcome.AlreadyPublished(contentHash), "", ttls.done());
-    return CompletableFuture.completedFuture(Transition.APPLIED);
+    return CompletableFuture.completedFuture(null);
   }
 
   @Override
-  public synchronized CompletableFuture<Transition> release(
-      ClaimKey key, ClaimOutcome.Acquired claim) {
+  public synchronized CompletableFuture<Void> release(ClaimKey key, ClaimOutcome.Acquired claim) {
     State state = states.get(key);
-    if (state == null
-        || !state.owner().equals(claim.owner())
-        || !clock.instant().isBefore(state.expiresAt())) {
-      return CompletableFuture.completedFuture(Transition.NOT_OWNER);
+    if (state != null && state.owner().equals(claim.owner())) {
+      states.remove(key);
     }
-    states.remove(key);
-    return CompletableFuture.completedFuture(Transition.APPLIED);
+    return CompletableFuture.completedFuture(null);
   }
 
   @Override
@@ -72,10 +68,9 @@ public final class InMemoryIdempotencyStore implements IdempotencyStore {
   }
 
   private void put(ClaimKey key, ClaimOutcome outcome, String owner, Duration ttl) {
-    states.remove(key); // so that it becomes the newest entry
-    states.put(key, new State(outcome, owner, clock.instant().plus(ttl)));
+    states.putLast(key, new State(outcome, owner, clock.instant().plus(ttl)));
     if (states.size() > capacity) {
-      states.remove(states.keySet().iterator().next());
+      states.pollFirstEntry();
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.hookline.gateway.claim;
 
+import dev.hookline.gateway.limit.Deadline;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -7,19 +8,23 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import redis.clients.jedis.AbstractPipeline;
 import redis.clients.jedis.RedisClient;
 import redis.clients.jedis.Response;
 
 /**
- * Sends commands to Redis from one thread. All queued commands go out as one pipeline, so a busy
- * gateway needs few round trips and an idle one adds no delay.
+ * Sends commands to Redis from one thread, all that are queued as one pipeline. Their callbacks run
+ * in this thread too, so it claims a group of deliveries, hands them to Kafka's producer, and
+ * writes the responses of those that Kafka has acknowledged by then. It never waits for Kafka.
  */
 final class RedisBatcher implements AutoCloseable {
   private static final int QUEUE_CAPACITY = 10_000;
   private static final int MAX_BATCH_SIZE = 500;
+
+  /** A busy gateway waits this long for a larger group. A lone delivery does not wait. */
+  private static final Duration LINGER = Duration.ofMillis(1);
 
   private final RedisClient client;
   private final BlockingQueue<Call> queue = new ArrayBlockingQueue<>(QUEUE_CAPACITY);
@@ -40,11 +45,14 @@ final class RedisBatcher implements AutoCloseable {
   /** Returns Redis's reply, which may be null, or a failure. Callbacks must not block. */
   CompletableFuture<Object> send(RedisCommand command, Duration timeout) {
     Call call = new Call(command, new CompletableFuture<>());
-    return queue.offer(call)
-        ? call.reply.orTimeout(timeout.toNanos(), TimeUnit.NANOSECONDS)
-        : CompletableFuture.failedFuture(
-            new RejectedExecutionException(
-                "the Redis queue is full (" + QUEUE_CAPACITY + " commands)"));
+    if (!queue.offer(call)) {
+      return CompletableFuture.failedFuture(
+          new RejectedExecutionException(
+              "the Redis queue is full (" + QUEUE_CAPACITY + " commands)"));
+    }
+    Deadline.in(timeout)
+        .onExpiry(call.reply, () -> call.reply.completeExceptionally(new TimeoutException()));
+    return call.reply;
   }
 
   private void sendUntilClosed() {
@@ -54,6 +62,9 @@ final class RedisBatcher implements AutoCloseable {
         queue.drainTo(batch, MAX_BATCH_SIZE - 1);
         batch.removeIf(call -> call.reply.isDone()); // timed out
         sendBatch(batch);
+        if (batch.size() > 1 && queue.size() < MAX_BATCH_SIZE) {
+          Thread.sleep(LINGER);
+        }
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

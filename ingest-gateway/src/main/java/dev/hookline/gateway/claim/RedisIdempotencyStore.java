@@ -1,13 +1,8 @@
 package dev.hookline.gateway.claim;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.failsafe.CircuitBreaker;
 import dev.hookline.config.SettingException;
 import dev.hookline.gateway.GatewayConfig;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -42,7 +37,9 @@ public final class RedisIdempotencyStore implements IdempotencyStore {
 
   private static final Logger LOG = LoggerFactory.getLogger(RedisIdempotencyStore.class);
 
-  private static final String RELEASE = script("release.lua");
+  /** Deletes the key only if it still has the owner's pending claim. */
+  private static final String RELEASE =
+      "if redis.call('GET', KEYS[1]) == ARGV[1] then redis.call('DEL', KEYS[1]) end";
 
   private static final String PENDING = "pending:";
   private static final String DONE = "done:";
@@ -149,13 +146,14 @@ public final class RedisIdempotencyStore implements IdempotencyStore {
   @Override
   public CompletableFuture<ClaimOutcome> claim(ClaimKey key) {
     String owner = gatewayId + attempts.incrementAndGet();
+    String name = keyPrefix + key;
     SetParams ifFree = SetParams.setParams().nx().px(ttls.pending().toMillis());
     // SET and GET are separate commands, because SET with both NX and GET needs Redis 7, and a
     // script would cost several times as much.
     return call(
         pipeline -> {
-          pipeline.set(keyPrefix + key, PENDING + owner, ifFree);
-          return pipeline.get(keyPrefix + key);
+          pipeline.set(name, PENDING + owner, ifFree);
+          return pipeline.get(name);
         },
         commandTimeout,
         state -> outcome(key, owner, state),
@@ -163,22 +161,23 @@ public final class RedisIdempotencyStore implements IdempotencyStore {
   }
 
   @Override
-  public CompletableFuture<Transition> complete(ClaimKey key, String contentHash) {
+  public CompletableFuture<Void> complete(ClaimKey key, String contentHash) {
     SetParams ttl = SetParams.setParams().px(ttls.done().toMillis());
     return call(
         pipeline -> pipeline.set(keyPrefix + key, DONE + contentHash, ttl),
         commandTimeout,
-        reply -> Transition.APPLIED,
-        Transition.UNAVAILABLE);
+        _ -> null,
+        null);
   }
 
   @Override
-  public CompletableFuture<Transition> release(ClaimKey key, ClaimOutcome.Acquired claim) {
+  public CompletableFuture<Void> release(ClaimKey key, ClaimOutcome.Acquired claim) {
     return call(
-        pipeline -> pipeline.eval(RELEASE, List.of(keyPrefix + key), List.of(claim.owner())),
+        pipeline ->
+            pipeline.eval(RELEASE, List.of(keyPrefix + key), List.of(PENDING + claim.owner())),
         commandTimeout,
-        deleted -> Long.valueOf(1).equals(deleted) ? Transition.APPLIED : Transition.NOT_OWNER,
-        Transition.UNAVAILABLE);
+        _ -> null,
+        null);
   }
 
   @Override
@@ -244,15 +243,6 @@ public final class RedisIdempotencyStore implements IdempotencyStore {
           reason);
     } else {
       LOG.debug("a Redis command failed: {}", reason);
-    }
-  }
-
-  private static String script(String name) {
-    try (InputStream in = RedisIdempotencyStore.class.getResourceAsStream(name)) {
-
-      return new String(in.readAllBytes(), UTF_8);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
     }
   }
 }

@@ -1,187 +1,132 @@
 package dev.hookline.gateway.http;
 
 import dev.hookline.contract.Topics;
+import dev.hookline.gateway.limit.Deadline;
 import dev.hookline.gateway.limit.InFlightLimiter;
 import dev.hookline.gateway.limit.InFlightLimiter.Permit;
 import dev.hookline.gateway.respond.EarlyResponse;
 import dev.hookline.gateway.respond.Problem;
-import dev.hookline.gateway.respond.WebhookResponse;
-import jakarta.servlet.ReadListener;
-import jakarta.servlet.ServletInputStream;
-import jakarta.servlet.http.HttpServletRequest;
-import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ScheduledFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.eclipse.jetty.io.Content;
+import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.util.thread.Invocable;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Reads one request body asynchronously, so that a slow sender does not occupy a thread. The reader
  * limits the body's size, memory and read time. It checks the size while reading, because a body
- * can be chunked or have a false Content-Length, and it reserves memory as the bytes arrive, before
- * allocating it. A newer request can evict this one; see {@link InFlightLimiter}.
+ * can be chunked, and it reserves memory as the bytes arrive, before allocating it. A newer request
+ * can evict this one; see {@link InFlightLimiter}.
  *
  * <p>After a rejection, the rest of the body is read and discarded, for at most 2 s and 32 MiB.
  * Closing a connection that has unread bytes would reset it, and the sender might then never
  * receive the response.
  *
- * <p>The server calls the listener's methods one at a time, but the timer runs in its own thread,
- * so the state is guarded by this object's lock. The result is completed outside the lock.
+ * <p>Evictions and deadlines come from other threads, so the state is guarded by this object's
+ * lock. The result is completed outside the lock.
  */
-final class BodyReader implements ReadListener {
+final class BodyReader implements Invocable.Task {
 
-  private static final int INITIAL_BUFFER_BYTES = 16 * 1024;
+  private static final int INITIAL_BUFFER_BYTES = 32 * 1024;
   private static final long MAX_DISCARDED_BYTES = 32L * 1024 * 1024;
   private static final Duration DISCARD_TIMEOUT = Duration.ofSeconds(2);
 
-  /** One buffer per thread, for bytes that have no reserved memory yet or are discarded. */
-  private static final ThreadLocal<byte[]> SCRATCH =
-      ThreadLocal.withInitial(() -> new byte[INITIAL_BUFFER_BYTES]);
-
   private final CompletableFuture<byte[]> result = new CompletableFuture<>();
-  private final ServletInputStream in;
+  private final Request request;
+  private final InvocationType type;
 
   /** Null if the body is only discarded. */
-  private final @Nullable Permit permit;
+  private @Nullable Permit permit;
 
-  private final int maxBytes;
-  private final ScheduledExecutorService timer;
-  private final long contentLength;
-
+  private int maxBytes;
   private byte[] buffer = new byte[0];
   private int size;
-  private EarlyResponse rejection;
+  private @Nullable EarlyResponse rejection;
   private long discarded;
   private boolean done;
-  private ScheduledFuture<?> timeoutTask;
 
-  private BodyReader(
-      HttpServletRequest request,
-      @Nullable Permit permit,
-      int maxBytes,
-      ScheduledExecutorService timer)
-      throws IOException {
-    this.in = request.getInputStream();
-    this.permit = permit;
-    this.maxBytes = maxBytes;
-    this.timer = timer;
-    this.contentLength = request.getContentLengthLong();
+  /** Takes whether the reading, and what follows it, may run in the selector's thread. */
+  BodyReader(Request request, boolean isQuick) {
+    this.request = request;
+    this.type = isQuick ? InvocationType.NON_BLOCKING : InvocationType.BLOCKING;
   }
 
   /**
-   * Starts reading. The request must be in asynchronous mode.
+   * Starts reading.
    *
    * @param permit holds the body's memory; the caller releases it, unless the body is rejected
    * @param timeout how long reading the whole body may take
    * @return the body, or a future that fails with an {@link EarlyResponse}
    */
-  static CompletableFuture<byte[]> read(
-      HttpServletRequest request,
-      Permit permit,
-      int maxBytes,
-      ScheduledExecutorService timer,
-      Duration timeout)
-      throws IOException {
-    BodyReader reader = new BodyReader(request, permit, maxBytes, timer);
-    synchronized (reader) {
-      reader.scheduleTimeout(timeout, () -> reader.end(timedOut(timeout)));
-    }
-    permit.onEviction(reader::evict);
-    reader.in.setReadListener(reader);
-    return reader.result;
+  CompletableFuture<byte[]> read(Permit permit, int maxBytes, Duration timeout) {
+    this.permit = permit;
+    this.maxBytes = maxBytes;
+    permit.onEviction(() -> reject(EarlyResponse.busy()));
+    Deadline deadline = Deadline.in(timeout);
+    run();
+    deadline.onExpiry(result, () -> timeOut(timeout));
+    return result;
   }
 
   /**
-   * Completes with the refusal's response. The body is read and discarded first, unless it is empty
-   * or the sender is still waiting for {@code 100-continue}.
+   * Returns a future that fails with the refusal. The body is read and discarded first, unless the
+   * sender is still waiting for {@code 100-continue}.
    */
-  static CompletableFuture<WebhookResponse> discard(
-      HttpServletRequest request, ScheduledExecutorService timer, EarlyResponse refusal) {
-    if (request.getHeader("Expect") != null || request.getContentLengthLong() == 0) {
-      return CompletableFuture.completedFuture(refusal.response());
+  CompletableFuture<byte[]> discard(EarlyResponse refusal) {
+    if (request.getHeaders().contains("Expect")) {
+      return CompletableFuture.failedFuture(refusal);
     }
-    try {
-      BodyReader reader = new BodyReader(request, null, 0, timer);
-      synchronized (reader) {
-        reader.reject(refusal);
-      }
-      reader.in.setReadListener(reader);
-      return reader.result.handle((never, error) -> refusal.response());
-    } catch (IOException e) {
-      return CompletableFuture.failedFuture(e);
-    }
+    reject(refusal);
+    run();
+    return result;
   }
 
   @Override
-  public void onDataAvailable() throws IOException {
-    while (true) {
-      // Hold the lock for one read at a time, so that an eviction or a timeout does not have to
-      // wait until a long body has been read.
-      synchronized (this) {
-        if (done || !in.isReady()) {
-          return;
-        }
-        int count =
-            size < buffer.length
-                ? in.read(buffer, size, buffer.length - size)
-                : in.read(SCRATCH.get());
-        if (count >= 0) {
-          onBytesRead(count);
-        }
-        if (count < 0 || discarded > MAX_DISCARDED_BYTES) {
-          break;
-        }
+  public InvocationType getInvocationType() {
+    return type;
+  }
+
+  @Override
+  public void run() {
+    for (Content.Chunk chunk = request.read(); chunk != null; chunk = request.read()) {
+      boolean goesOn = append(chunk.getByteBuffer());
+      chunk.release();
+      if (!goesOn || chunk.isLast() || Content.Chunk.isFailure(chunk)) {
+        end(chunk.getFailure());
+        return;
       }
     }
-    onAllDataRead();
+    request.demand(this);
   }
 
-  @Override
-  public void onAllDataRead() {
-    end(null);
-  }
-
-  @Override
-  public void onError(Throwable error) {
-    end(
-        error instanceof TimeoutException
-            ? new EarlyResponse(Problem.SLOW_BODY, "the connection was idle for too long")
-            : new EarlyResponse(
-                Problem.INTERRUPTED,
-                "the body is shorter than declared, or its chunks are malformed"));
-  }
-
-  /**
-   * Records that {@code count} bytes were read into the buffer, or into {@link #SCRATCH} if the
-   * buffer is full.
-   */
-  private void onBytesRead(int count) {
+  /** Returns whether the reading should go on. */
+  private synchronized boolean append(ByteBuffer bytes) {
+    int count = bytes.remaining();
     if (rejection != null) {
       discarded += count;
-    } else if (size < buffer.length) {
-      size += count;
     } else if (size + count > maxBytes) {
       reject(tooLarge(maxBytes));
-    } else if (!growTo(size + count)) {
+    } else if (size + count > buffer.length && !growTo(size + count)) {
       reject(EarlyResponse.busy());
     } else {
-      System.arraycopy(SCRATCH.get(), 0, buffer, size, count);
+      bytes.get(buffer, size, count);
       size += count;
     }
+    return discarded <= MAX_DISCARDED_BYTES;
   }
 
   /**
-   * Grows the buffer to at least {@code needed} bytes. Returns false if the memory limit is
-   * reached.
+   * Returns false if the memory limit is reached. A declared length is trusted only in steps,
+   * because a stranger could otherwise reserve much memory with few bytes.
    */
   private boolean growTo(int needed) {
-    int max = contentLength >= needed ? (int) contentLength : maxBytes;
-    return resize(
-        Math.min(max, Math.max(needed, Math.max(INITIAL_BUFFER_BYTES, 2 * buffer.length))));
+    boolean hasLength = request.getLength() >= needed;
+    int step = Math.max(INITIAL_BUFFER_BYTES, (hasLength ? 4 : 2) * buffer.length);
+    return resize(Math.clamp(step, needed, hasLength ? (int) request.getLength() : maxBytes));
   }
 
   private boolean resize(int capacity) {
@@ -194,61 +139,50 @@ final class BodyReader implements ReadListener {
     return true;
   }
 
-  private synchronized void evict() {
+  private synchronized void reject(EarlyResponse refusal) {
     if (!done && rejection == null) {
-      reject(EarlyResponse.busy());
+      rejection = refusal;
+      buffer = new byte[0];
+      if (permit != null) {
+        permit.releaseAll();
+      }
+      Deadline.in(DISCARD_TIMEOUT).onExpiry(result, () -> timeOut(DISCARD_TIMEOUT));
     }
   }
 
-  private void reject(EarlyResponse refusal) {
-    rejection = refusal;
-    buffer = new byte[0];
-    size = 0;
-    releaseMemory();
-    scheduleTimeout(DISCARD_TIMEOUT, () -> end(refusal));
-  }
-
-  private void releaseMemory() {
-    if (permit != null) {
-      permit.releaseAll();
+  /** Makes the next read fail, so that no demand is pending when the response is written. */
+  private synchronized void timeOut(Duration timeout) {
+    if (!done) {
+      String detail = "the body was not received within " + timeout.toMillis() + " ms; send again";
+      reject(new EarlyResponse(Problem.SLOW_BODY, detail));
+      request.fail(new TimeoutException());
     }
   }
 
-  /**
-   * Stops reading and completes the result, unless that has happened already.
-   *
-   * @param error null if the whole body has arrived; an earlier rejection takes precedence
-   */
-  private void end(@Nullable EarlyResponse error) {
-    EarlyResponse refusal;
+  private void end(@Nullable Throwable failure) {
     byte[] body;
     synchronized (this) {
-      if (done) {
-        return;
+      if (failure != null) {
+        reject(
+            failure instanceof TimeoutException
+                ? new EarlyResponse(Problem.SLOW_BODY, "the connection was idle for too long")
+                : new EarlyResponse(
+                    Problem.INTERRUPTED,
+                    "the body is shorter than declared, or its chunks are malformed"));
       }
-      refusal = rejection == null ? error : rejection;
-      if (refusal == null
+      if (rejection == null
           && !((size == buffer.length || resize(size)) && permit.markBodyComplete())) {
-        refusal = EarlyResponse.busy();
+        reject(EarlyResponse.busy());
       }
       done = true;
-      timeoutTask.cancel(false);
       body = buffer;
       buffer = new byte[0];
     }
-    if (refusal == null) {
+    if (rejection == null) {
       result.complete(body);
     } else {
-      releaseMemory();
-      result.completeExceptionally(refusal);
+      result.completeExceptionally(rejection);
     }
-  }
-
-  private void scheduleTimeout(Duration timeout, Runnable action) {
-    if (timeoutTask != null) {
-      timeoutTask.cancel(false);
-    }
-    timeoutTask = timer.schedule(action, timeout.toNanos(), TimeUnit.NANOSECONDS);
   }
 
   static EarlyResponse tooLarge(int maxBytes) {
@@ -259,11 +193,5 @@ final class BodyReader implements ReadListener {
             + (maxBytes == Topics.MAX_BODY_BYTES
                 ? " bytes (25 MiB)"
                 : " bytes; configure fewer secrets for this source to raise it"));
-  }
-
-  private static EarlyResponse timedOut(Duration timeout) {
-    return new EarlyResponse(
-        Problem.SLOW_BODY,
-        "the body was not received within " + timeout.toMillis() + " ms; send again");
   }
 }

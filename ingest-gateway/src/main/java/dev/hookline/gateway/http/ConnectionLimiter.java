@@ -35,6 +35,9 @@ final class ConnectionLimiter extends HttpConnectionFactory implements Connectio
    */
   static final int MAX_HEADER_FIELDS = 100;
 
+  /** The selectors also verify and parse the small bodies. */
+  private static final int SELECTORS = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
+
   private final int maxConnections;
   private final GatewayMetrics metrics;
 
@@ -57,7 +60,7 @@ final class ConnectionLimiter extends HttpConnectionFactory implements Connectio
    */
   ServerConnector connector(Server server) {
     ServerConnector connector =
-        new ServerConnector(server, 1, -1, this) {
+        new ServerConnector(server, 1, SELECTORS, this) {
           @Override
           public void accept(int acceptorId) throws IOException {
             if (isHalfFull()) {

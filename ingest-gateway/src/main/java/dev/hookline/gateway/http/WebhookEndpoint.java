@@ -1,7 +1,5 @@
 package dev.hookline.gateway.http;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.hookline.gateway.authenticate.Authenticator;
 import dev.hookline.gateway.authenticate.OrganisationRegistry;
 import dev.hookline.gateway.http.WebhookHandler.PendingResponse;
@@ -14,40 +12,44 @@ import dev.hookline.gateway.respond.Problem;
 import dev.hookline.gateway.respond.WebhookResponse;
 import dev.hookline.provider.Delivery;
 import dev.hookline.provider.Provider;
-import dev.hookline.provider.RequestHeaders;
+import dev.hookline.provider.api.ApiProvider;
 import dev.hookline.provider.custom.CustomSources;
-import dev.hookline.provider.custom.SourceDescription.HandshakeKind;
-import io.javalin.http.Context;
-import jakarta.servlet.AsyncEvent;
-import jakarta.servlet.AsyncListener;
-import java.io.IOException;
-import java.net.URLDecoder;
+import dev.hookline.provider.custom.Redaction;
+import dev.hookline.provider.gitea.GiteaProvider;
+import java.nio.ByteBuffer;
 import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.Collections;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.stream.Stream;
+import java.util.concurrent.Executor;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.eclipse.jetty.http.HttpFields;
+import org.eclipse.jetty.http.HttpHeader;
+import org.eclipse.jetty.server.Handler;
+import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.server.Response;
+import org.eclipse.jetty.util.Callback;
+import org.eclipse.jetty.util.URIUtil;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * The HTTP entry point for a delivery: checks the headers, reads the body within the size and time
  * limits, passes it to {@link WebhookHandler}, and writes the response.
+ *
+ * <p>Jetty calls it in the selector's thread, which all connections share. A small delivery stays
+ * there until it waits for its claim. Other deliveries, and the {@link OtherRoutes}, go to the
+ * pool.
  */
-final class WebhookEndpoint {
-
-  static final String PATH = "/webhooks/{source}/{org}";
+final class WebhookEndpoint extends Handler.Wrapper {
 
   /**
    * The challenge for HTTP Basic authentication. Some senders, such as Amazon SNS, send their
    * password only after they have received it.
    */
-  private static final String BASIC = "Basic realm=\"hookline\"";
+  static final String BASIC = "Basic realm=\"hookline\"";
 
   private static final Logger LOG = LoggerFactory.getLogger(WebhookEndpoint.class);
 
@@ -57,13 +59,18 @@ final class WebhookEndpoint {
    */
   private static final Duration RESERVED_FOR_PUBLISHING = Duration.ofSeconds(2);
 
+  /** A body of this size is verified and parsed in less than a millisecond. */
+  private static final int MAX_QUICK_BYTES = 64 * 1024;
+
+  private static final Pattern WEBHOOK = Pattern.compile("/webhooks/([^/]+)/([^/]+)(/.+?)?/?");
+  private static final Pattern REPORT = Pattern.compile("/api/([^/]+)/([^/]+)s/?");
+
   private final OrganisationRegistry organisations;
   private final Authenticator authenticator;
   private final WebhookHandler handler;
   private final InFlightLimiter requests;
   private final Duration requestTimeout;
   private final Clock clock;
-  private final ScheduledExecutorService timer;
   private final GatewayMetrics metrics;
 
   WebhookEndpoint(
@@ -73,7 +80,6 @@ final class WebhookEndpoint {
       InFlightLimiter requests,
       Duration requestTimeout,
       Clock clock,
-      ScheduledExecutorService timer,
       GatewayMetrics metrics) {
     this.organisations = organisations;
     this.authenticator = authenticator;
@@ -81,228 +87,198 @@ final class WebhookEndpoint {
     this.requests = requests;
     this.requestTimeout = requestTimeout;
     this.clock = clock;
-    this.timer = timer;
     this.metrics = metrics;
   }
 
-  /**
-   * Handles a delivery. The route must have an {@code org} path parameter.
-   *
-   * @param urlEventType the event type in the URL, or empty if the URL has none
-   */
-  void handle(Context context, String source, String urlEventType) {
-    Deadline deadline = Deadline.in(requestTimeout);
-    Instant receivedAt = clock.instant().truncatedTo(ChronoUnit.MILLIS);
-    context.future(
-        () ->
-            process(context, source, urlEventType, deadline, receivedAt)
-                .exceptionally(WebhookHandler::responseTo)
-                .thenAccept(response -> write(context, source, response, receivedAt, deadline)));
+  @Override
+  public InvocationType getInvocationType() {
+    return InvocationType.NON_BLOCKING;
   }
 
-  /** Handles a delivery to a URL to which an SDK has appended a path. */
-  void handleWithSuffix(Context context) {
-    String source = context.pathParam("source");
-    String suffix = context.pathParam("suffix");
-    String path = "/" + (suffix.endsWith("/") ? suffix.substring(0, suffix.length() - 1) : suffix);
-    if (organisations
-        .provider(context.pathParam("org"), source)
-        .filter(provider -> provider.description().pathSuffix().contains(path))
-        .isPresent()) {
-      handle(context, source, "");
+  @Override
+  public boolean handle(Request request, Response response, Callback callback) {
+    Executor pool = request.getComponents().getExecutor();
+    Optional<Exchange> exchange =
+        route(request).map(unread -> new Exchange(request, response, callback, unread));
+    if (exchange.isEmpty()) {
+      pool.execute(() -> passOn(request, response, callback));
+    } else if (isQuick(request, exchange.get().unread)) {
+      exchange.get().start(/* isQuick= */ true);
     } else {
-      context.status(Problem.NOT_FOUND.status());
+      pool.execute(() -> exchange.get().start(/* isQuick= */ false));
     }
+    return true;
   }
 
-  /**
-   * Handles a GET or HEAD. For a custom source, the response is 404 if and only if a POST would get
-   * 404, so a probe reveals nothing that a POST does not.
-   */
-  void handleProbe(Context context) {
-    String source = context.pathParam("source");
-    String org = context.pathParam("org");
-    context.header("Connection", "close").header("X-Content-Type-Options", "nosniff");
-    Optional<Provider> provider = organisations.provider(org, source);
-    if (provider.isEmpty() || !CustomSources.isCustom(source)) {
-      context.status(CustomSources.isCustom(source) ? 404 : 405);
-      return;
-    }
-    HandshakeKind kind = provider.get().description().handshake().orElse(null);
-    Optional<String> metaChallenge = queryParameter(context, "hub.challenge");
-    String oktaChallenge = context.header("X-Okta-Verification-Challenge");
-    if (kind == HandshakeKind.META && metaChallenge.isPresent()) {
-      if (metaChallenge.get().matches("\\d{1,64}")) {
-        context.contentType("text/plain").result(metaChallenge.get());
-      } else {
-        setResult(
-            context,
-            WebhookResponse.problem(Problem.UNIDENTIFIED, "hub.challenge must be 1 to 64 digits"));
-      }
-    } else if (kind == HandshakeKind.OKTA && oktaChallenge != null) {
-      try {
-        // A wrong token must fail the handshake, as it would fail every later delivery.
-        authenticator.checkHeaders(org, source, headers(context), clock.instant());
-        setResult(context, WebhookResponse.handshake("verification", oktaChallenge));
-      } catch (EarlyResponse e) {
-        setResult(context.header("WWW-Authenticate", BASIC), e.response());
-      }
-    }
-  }
-
-  private static void setResult(Context context, WebhookResponse response) {
-    context.status(response.status()).contentType(response.contentType()).result(response.json());
-  }
-
-  private static RequestHeaders headers(Context context) {
-    return new RequestHeaders() {
-      @Override
-      public Optional<String> first(String name) {
-        return name.equals(QUERY_TOKEN)
-            ? queryParameter(context, "token")
-            : Optional.ofNullable(context.header(name));
-      }
-
-      @Override
-      public List<String> names() {
-        return Collections.list(context.req().getHeaderNames());
-      }
-    };
-  }
-
-  /**
-   * Returns a decoded query parameter. A plus sign is not decoded to a space, because a token may
-   * contain one. For a malformed value the result is empty, because an exception would write the
-   * token to the log.
-   */
-  private static Optional<String> queryParameter(Context context, String name) {
+  private void passOn(Request request, Response response, Callback callback) {
     try {
-      return Stream.ofNullable(context.queryString())
-          .flatMap(query -> Stream.of(query.split("&")))
-          .filter(parameter -> parameter.startsWith(name + "="))
-          .findFirst()
-          .map(parameter -> parameter.substring(name.length() + 1).replace("+", "%2B"))
-          .map(value -> URLDecoder.decode(value, UTF_8));
-    } catch (IllegalArgumentException e) {
+      if (!super.handle(request, response, callback)) {
+        Response.writeError(request, response, callback, 404);
+      }
+    } catch (Exception e) {
+      callback.failed(e);
+    }
+  }
+
+  /** Returns the delivery without its body; empty for any other route. */
+  private Optional<Delivery> route(Request request) {
+    if (!request.getMethod().equals("POST")) {
       return Optional.empty();
     }
-  }
-
-  /**
-   * Responds to a request that matches no route. Only a POST is counted as a refused delivery,
-   * because probes use GET.
-   */
-  void handleUnrouted(Context context, Problem problem, String detail) {
-    if (!"application/problem+json".equals(context.res().getContentType())) {
-      WebhookResponse response = WebhookResponse.problem(problem, detail);
-      context.contentType(response.contentType()).result(response.json());
-      context.header("Connection", "close");
-      if (context.req().getMethod().equals("POST")) {
-        metrics.refusals.record("", "", response, clock.instant());
-      }
+    String path = request.getHttpURI().getPath();
+    Matcher webhook = WEBHOOK.matcher(path);
+    if (webhook.matches()) {
+      Delivery unread = unread(request, webhook.group(2), webhook.group(1), "");
+      // An SDK may append a path of its own.
+      String suffix = URIUtil.decodePath(webhook.group(3));
+      return Optional.of(unread)
+          .filter(
+              _ ->
+                  suffix == null
+                      || provider(unread)
+                          .filter(provider -> provider.description().pathSuffix().contains(suffix))
+                          .isPresent());
     }
+    Matcher report = REPORT.matcher(path);
+    return report.matches() && ApiProvider.EVENT_TYPES.contains(report.group(2))
+        ? Optional.of(unread(request, report.group(1), ApiProvider.NAME, report.group(2)))
+        : Optional.empty();
   }
 
-  private CompletableFuture<WebhookResponse> process(
-      Context context, String source, String urlEventType, Deadline deadline, Instant receivedAt) {
-    String org = context.pathParam("org");
-    RequestHeaders headers = headers(context);
-    int maxBodyBytes = organisations.maxBodyBytes(org, source);
-    try {
-      Permit permit = admit(context, source, headers, receivedAt, maxBodyBytes);
-      Duration timeout = deadline.remaining().minus(RESERVED_FOR_PUBLISHING);
-      return BodyReader.read(context.req(), permit, maxBodyBytes, timer, timeout)
+  private Delivery unread(Request request, String org, String source, String urlEventType) {
+    return new Delivery(
+        URIUtil.decodePath(org),
+        URIUtil.decodePath(source),
+        JettyHeaders.of(request),
+        new byte[0],
+        clock.instant().truncatedTo(ChronoUnit.MILLIS),
+        urlEventType);
+  }
+
+  private Optional<Provider> provider(Delivery delivery) {
+    return organisations.provider(delivery.org(), delivery.source());
+  }
+
+  /** A compressed body can be large, and Gitea's server and the hash key are read from files. */
+  private boolean isQuick(Request request, Delivery unread) {
+    return request.getLength() >= 0
+        && request.getLength() <= MAX_QUICK_BYTES
+        && !unread.isGzip()
+        && !unread.source().equals(GiteaProvider.NAME)
+        && provider(unread).flatMap(Provider::redaction).filter(Redaction::hashes).isEmpty();
+  }
+
+  /** One delivery, from its headers to its response. */
+  private final class Exchange {
+    private final Deadline deadline = Deadline.in(requestTimeout);
+    private final Request request;
+    private final Response out;
+    private final Delivery unread;
+    private Callback written;
+
+    Exchange(Request request, Response out, Callback written, Delivery unread) {
+      this.request = request;
+      this.out = out;
+      this.written = written;
+      this.unread = unread;
+    }
+
+    void start(boolean isQuick) {
+      CompletableFuture<WebhookResponse> response =
+          CompletableFuture.completedFuture(new BodyReader(request, isQuick))
+              .thenCompose(this::process)
+              .exceptionally(this::refuseUnread);
+      // A sender that pipelines requests, each answered at once, must not keep the selector busy.
+      Executor writer = response.isDone() ? request.getComponents().getExecutor() : Runnable::run;
+      var unused =
+          response
+              .thenAcceptAsync(this::write, writer)
+              .exceptionally(
+                  error -> {
+                    written.failed(error);
+                    return null;
+                  });
+    }
+
+    private CompletableFuture<WebhookResponse> process(BodyReader reader) {
+      int maxBodyBytes = organisations.maxBodyBytes(unread.org(), unread.source());
+      Permit permit;
+      try {
+        permit = admit(maxBodyBytes);
+      } catch (EarlyResponse e) {
+        return reader.discard(e).thenApply(_ -> e.response());
+      }
+      written = Callback.from(permit::exit, written);
+      return reader
+          .read(permit, maxBodyBytes, deadline.remaining().minus(RESERVED_FOR_PUBLISHING))
           .thenCompose(
               body -> {
-                Delivery delivery =
-                    new Delivery(org, source, headers, body, receivedAt, urlEventType);
-                PendingResponse pending = handler.handle(delivery, permit, deadline);
-                var unused =
-                    pending.bodyReleased().whenComplete((nothing, error) -> permit.releaseAll());
+                PendingResponse pending = handler.handle(unread.withBody(body), permit, deadline);
+                var unused = pending.bodyReleased().whenComplete((_, _) -> permit.releaseAll());
                 return pending.response();
               });
-    } catch (EarlyResponse e) {
-      return BodyReader.discard(context.req(), timer, e);
-    } catch (IOException e) {
-      return CompletableFuture.failedFuture(e);
     }
-  }
 
-  /**
-   * Decides whether to read the body. The headers are checked before a permit is taken, so a
-   * request with invalid headers cannot evict another request.
-   */
-  private Permit admit(
-      Context context, String source, RequestHeaders headers, Instant receivedAt, int maxBodyBytes)
-      throws EarlyResponse {
-    if (requests.isDraining()) {
-      throw new EarlyResponse(Problem.BUSY, "the gateway is stopping; send again later");
-    }
-    String org = context.pathParam("org");
-    long contentLength = context.req().getContentLengthLong();
-    try {
-      authenticator.checkHeaders(org, source, headers, receivedAt);
-    } catch (EarlyResponse e) {
-      if (!authenticator.mayBeHandshake(org, source, contentLength)) {
-        throw e;
+    /**
+     * Decides whether to read the body. The headers are checked before a permit is taken, so a
+     * request with invalid headers cannot evict another request.
+     */
+    private Permit admit(int maxBodyBytes) throws EarlyResponse {
+      if (requests.isDraining()) {
+        throw new EarlyResponse(Problem.BUSY, "the gateway is stopping; send again later");
       }
-    }
-    if (contentLength > maxBodyBytes) {
-      throw BodyReader.tooLarge(maxBodyBytes);
-    }
-    Permit permit = requests.tryEnter().orElseThrow(EarlyResponse::busy);
-    context.req().getAsyncContext().addListener(new ExitWhenComplete(permit));
-    return permit;
-  }
-
-  private void write(
-      Context context,
-      String source,
-      WebhookResponse response,
-      Instant receivedAt,
-      Deadline deadline) {
-    setResult(context, response);
-    response
-        .retryAfter()
-        .ifPresent(time -> context.header("Retry-After", Long.toString(time.toSeconds())));
-    if (!response.keepAlive() || requests.isDraining()) {
-      context.header("Connection", "close");
-    }
-    Optional<Provider> provider = organisations.provider(context.pathParam("org"), source);
-    if (response.status() == 401 && provider.filter(Provider::usesBearerToken).isPresent()) {
-      context.header("WWW-Authenticate", CustomSources.isCustom(source) ? BASIC : "Bearer");
-    }
-    if (response.status() >= 400) {
-      metrics.refusals.record(context.pathParam("org"), source, response, receivedAt);
-    } else if (response.isStored()) {
-      metrics.recordStored(context.pathParam("org"), source, receivedAt);
-    }
-    // Only use configured names as the label, so that senders cannot create new time series.
-    String label = provider.map(Provider::name).orElse("unknown");
-    metrics.recordResponse(label, response, requestTimeout.minus(deadline.remaining()));
-    LOG.debug("received at {}, responded {} {}", receivedAt, response.status(), response.label());
-  }
-
-  /** Counts a request as in flight until its response is written. */
-  private record ExitWhenComplete(Permit permit) implements AsyncListener {
-    @Override
-    public void onComplete(AsyncEvent event) {
-      permit.exit();
+      try {
+        authenticator.checkHeaders(
+            unread.org(), unread.source(), unread.headers(), unread.receivedAt());
+      } catch (EarlyResponse e) {
+        if (!authenticator.mayBeHandshake(unread.org(), unread.source(), request.getLength())) {
+          throw e;
+        }
+      }
+      if (request.getLength() > maxBodyBytes) {
+        throw BodyReader.tooLarge(maxBodyBytes);
+      }
+      return requests.tryEnter().orElseThrow(EarlyResponse::busy);
     }
 
-    @Override
-    public void onTimeout(AsyncEvent event) {
-      // the gateway enforces its own deadline
+    /** Logs the refusal of a request that has not reached the handler. */
+    private WebhookResponse refuseUnread(Throwable error) {
+      WebhookResponse response = WebhookHandler.responseTo(error);
+      metrics.refusalLog.record(unread, response, /* isSigned= */ false);
+      return response;
     }
 
-    @Override
-    public void onError(AsyncEvent event) {
-      // onComplete follows
-    }
-
-    @Override
-    public void onStartAsync(AsyncEvent event) {
-      // asynchronous mode starts only once
+    /** Never blocks, also if the sender does not read. */
+    private void write(WebhookResponse response) {
+      out.setStatus(response.status());
+      HttpFields.Mutable headers = out.getHeaders();
+      headers.put(HttpHeader.CONTENT_TYPE, response.contentType());
+      response
+          .retryAfter()
+          .ifPresent(time -> headers.put(HttpHeader.RETRY_AFTER, time.toSeconds()));
+      if (!response.keepAlive() || requests.isDraining()) {
+        headers.put(HttpFields.CONNECTION_CLOSE);
+      }
+      Optional<Provider> provider = provider(unread);
+      if (response.status() == 401 && provider.filter(Provider::usesBearerToken).isPresent()) {
+        headers.put(
+            HttpHeader.WWW_AUTHENTICATE,
+            CustomSources.isCustom(unread.source()) ? BASIC : "Bearer");
+      }
+      if (response.status() >= 400) {
+        metrics.refusals.record(unread.org(), unread.source(), response, unread.receivedAt());
+      } else if (response.isStored()) {
+        metrics.recordStored(unread.org(), unread.source(), unread.receivedAt());
+      }
+      // Only use configured names as the label, so that senders cannot create new time series.
+      String label = provider.map(Provider::name).orElse("unknown");
+      metrics.recordResponse(label, response, requestTimeout.minus(deadline.remaining()));
+      LOG.debug(
+          "received at {}, responded {} {}",
+          unread.receivedAt(),
+          response.status(),
+          response.label());
+      out.write(true, ByteBuffer.wrap(response.json()), written);
     }
   }
 }

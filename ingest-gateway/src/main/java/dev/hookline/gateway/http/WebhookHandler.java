@@ -8,7 +8,6 @@ import dev.hookline.gateway.authenticate.Authenticator.Source;
 import dev.hookline.gateway.claim.ClaimOutcome;
 import dev.hookline.gateway.claim.ClaimService;
 import dev.hookline.gateway.claim.ClaimService.Claim;
-import dev.hookline.gateway.claim.Transition;
 import dev.hookline.gateway.limit.Deadline;
 import dev.hookline.gateway.limit.InFlightLimiter.Permit;
 import dev.hookline.gateway.limit.MonthLimit;
@@ -24,7 +23,6 @@ import dev.hookline.provider.Delivery;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.Executor;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,7 +43,6 @@ public final class WebhookHandler {
   private final DeliveryParser parser;
   private final ClaimService claims;
   private final EventPublisher publisher;
-  private final Executor writers;
   private final GatewayMetrics metrics;
   private final MonthLimit months;
   private final BatchWindow batches = new BatchWindow();
@@ -71,7 +68,6 @@ public final class WebhookHandler {
       RecordLimit recordLimit,
       ClaimService claims,
       EventPublisher publisher,
-      Executor writers,
       GatewayMetrics metrics,
       MonthLimit months) {
     this.months = months;
@@ -80,7 +76,6 @@ public final class WebhookHandler {
         new DeliveryParser(recordLimit, metrics::hasClockError, HashKeyStore.of(System.getenv()));
     this.claims = claims;
     this.publisher = publisher;
-    this.writers = writers;
     this.metrics = metrics;
   }
 
@@ -92,25 +87,24 @@ public final class WebhookHandler {
       isAuthenticated = true;
       Submission submission = parser.parse(source, delivery, permit);
       Optional<EarlyResponse> tooManyMonths = admitMonths(delivery, submission);
-      return whenClaimed(
-          delivery,
-          submission,
-          deadline,
-          claim -> {
-            if (isDuplicate(submission, claim)) {
-              return PendingResponse.of(submission.duplicate());
-            }
-            if (tooManyMonths.isPresent()) {
-              var unused = claim.release();
-              return PendingResponse.of(tooManyMonths.get().response());
-            }
-            CompletableFuture<PublishOutcome> published = publish(submission, deadline);
-            return respond(submission, claim, published, deadline);
-          });
+      CompletableFuture<PendingResponse> claimed =
+          claims
+              .claim(
+                  submission.identity(), deadline.remaining().dividedBy(4)) // the rest is Kafka's
+              .thenApply(claim -> publishIfNew(submission, claim, tooManyMonths, deadline));
+      return new PendingResponse(
+          claimed
+              .thenCompose(PendingResponse::response)
+              .exceptionally(WebhookHandler::responseTo)
+              .whenComplete((response, _) -> record(delivery, response)),
+          claimed.thenCompose(PendingResponse::bodyReleased));
     } catch (EarlyResponse | RuntimeException e) {
       WebhookResponse response = responseTo(e);
       if (isAuthenticated) {
         record(delivery, response);
+      } else {
+        // The rate limit applies only after the signature.
+        metrics.refusalLog.record(delivery, response, response.status() == 429);
       }
       return PendingResponse.of(response);
     }
@@ -119,6 +113,7 @@ public final class WebhookHandler {
   private void record(Delivery delivery, WebhookResponse response) {
     metrics.failures.record(response);
     metrics.availability.record(delivery, response);
+    metrics.refusalLog.record(delivery, response, /* isSigned= */ true);
   }
 
   /**
@@ -133,41 +128,22 @@ public final class WebhookHandler {
     }
   }
 
-  /** Claims the submission, and runs the remaining steps once the claim has an outcome. */
-  private PendingResponse whenClaimed(
-      Delivery delivery,
-      Submission submission,
-      Deadline deadline,
-      Function<Claim, PendingResponse> steps) {
-    CompletableFuture<PendingResponse> claimed =
-        claims
-            .claim(submission.identity(), deadline.remaining().dividedBy(4)) // leave time for Kafka
-            .thenApply(
-                claim -> {
-                  metrics.recordClaim(claim.outcome());
-                  return steps.apply(claim);
-                });
-    return new PendingResponse(
-        claimed
-            .thenCompose(PendingResponse::response)
-            // Writing the response may block, so it runs on a separate thread pool.
-            .handleAsync(
-                (result, error) -> {
-                  WebhookResponse response = error == null ? result : responseTo(error);
-                  record(delivery, response);
-                  return response;
-                },
-                writers),
-        claimed.thenCompose(PendingResponse::bodyReleased));
-  }
-
   /**
    * Only a completed claim makes a duplicate. A pending claim belongs to a request that may still
    * fail, so this request publishes too, and the job drops the second record.
    */
-  private static boolean isDuplicate(Submission submission, Claim claim) {
-    return claim.outcome() instanceof ClaimOutcome.AlreadyPublished published
-        && submission.repeats(published.contentHash());
+  private PendingResponse publishIfNew(
+      Submission submission, Claim claim, Optional<EarlyResponse> refusal, Deadline deadline) {
+    metrics.recordClaim(claim.outcome());
+    if (claim.outcome() instanceof ClaimOutcome.AlreadyPublished published
+        && submission.repeats(published.contentHash())) {
+      return PendingResponse.of(submission.duplicate());
+    }
+    if (refusal.isPresent()) {
+      var unused = claim.release();
+      return PendingResponse.of(refusal.get().response());
+    }
+    return respond(submission, claim, publish(submission, deadline), deadline);
   }
 
   private CompletableFuture<PublishOutcome> publish(Submission submission, Deadline deadline) {
@@ -206,15 +182,13 @@ public final class WebhookHandler {
       Submission submission, Claim claim, PublishOutcome outcome, Deadline deadline) {
     if (outcome.isStored()) {
       return deadline
-          .limit(claim.complete(submission.fingerprint()), Transition.UNAVAILABLE)
+          .limit(claim.complete(submission.fingerprint()), null)
           .thenApply(done -> submission.accepted());
     }
     String state = outcome instanceof PublishOutcome.Failed ? "not stored" : "not confirmed";
     LOG.warn("{} is {}: {}; responded 503", submission.identity(), state, outcome.reason());
     metrics.failures.recordCause(outcome.reason());
-    return deadline
-        .limit(claim.release(), Transition.UNAVAILABLE)
-        .thenApply(released -> submission.notStored(state));
+    return deadline.limit(claim.release(), null).thenApply(released -> submission.notStored(state));
   }
 
   /** Returns the response of an {@link EarlyResponse}, and 503 for any other exception. */

@@ -7,6 +7,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Limits the number of in-flight requests and the memory for their bodies. Thread-safe.
@@ -80,11 +81,10 @@ public final class InFlightLimiter {
   /** Stops admitting requests, and returns whether all finished within the timeout. */
   public synchronized boolean drain(Duration timeout) {
     draining = true;
-    long end = System.nanoTime() + timeout.toNanos();
+    Deadline deadline = Deadline.in(timeout);
     try {
-      for (long left = timeout.toMillis(); count > 0 && left > 0; ) {
-        wait(left);
-        left = (end - System.nanoTime()) / 1_000_000;
+      while (count > 0 && !deadline.hasPassed()) {
+        TimeUnit.NANOSECONDS.timedWait(this, deadline.remaining().toNanos());
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

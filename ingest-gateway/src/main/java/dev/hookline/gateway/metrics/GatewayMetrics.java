@@ -35,6 +35,7 @@ public final class GatewayMetrics {
   private final PrometheusMeterRegistry registry =
       new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
   public final RefusalCounter refusals = new RefusalCounter(registry);
+  public final RefusalLog refusalLog = new RefusalLog();
   public final RecentFailures failures;
   public final Availability availability = new Availability();
   private final Map<String, AtomicLong> lastAccepted = new ConcurrentHashMap<>();

@@ -33,6 +33,7 @@ import dev.hookline.provider.json.ParsedBody;
 import java.security.MessageDigest;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HexFormat;
@@ -58,6 +59,7 @@ public final class DeliveryParser {
   private final RecordLimit recordLimit;
   private final BooleanSupplier clockMayBeWrong;
   private final HashKeyStore hashKeys;
+  private boolean acceptsOldSignatures;
   private final GiteaServerGuard giteaServers =
       new GiteaServerGuard(ConnectionStore.of(System.getenv()));
 
@@ -66,6 +68,13 @@ public final class DeliveryParser {
     this.hashKeys = hashKeys;
     this.recordLimit = recordLimit;
     this.clockMayBeWrong = clockMayBeWrong;
+  }
+
+  /** Returns a parser for saved requests, which ignores the time of signing in a body. */
+  public static DeliveryParser ofSamples(RecordLimit recordLimit, HashKeyStore hashKeys) {
+    DeliveryParser parser = new DeliveryParser(recordLimit, () -> false, hashKeys);
+    parser.acceptsOldSignatures = true;
+    return parser;
   }
 
   /** Parses one event or a batch, and reserves the memory that this needs. */
@@ -137,7 +146,7 @@ public final class DeliveryParser {
     }
     ParsedBody body = parseJson(provider, delivery, contentType);
     Optional<SignatureError> stale = provider.validateTimestamp(delivery, body);
-    if (stale.isPresent()) {
+    if (stale.isPresent() && !acceptsOldSignatures) {
       throw EarlyResponse.of(stale.get());
     }
     Identification result = provider.identify(delivery, body);
@@ -178,8 +187,8 @@ public final class DeliveryParser {
     if (!recordLimit.fits(record)) {
       throw tooLarge("the body", record);
     }
-    int copyBytes =
-        sizeOfCopy(record.contentType() == ContentType.JSON ? record.body() : body.json());
+    byte[] stored = record.contentType() == ContentType.JSON ? record.body() : body.json();
+    int copyBytes = body.isClean() && Arrays.equals(stored, body.json()) ? 0 : sizeOfCopy(stored);
     if (copyBytes > 0) {
       permit.reserveOrRefuse(copyBytes);
     }

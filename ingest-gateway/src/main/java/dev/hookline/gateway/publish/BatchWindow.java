@@ -55,11 +55,7 @@ public final class BatchWindow {
           10,
           TimeUnit.SECONDS,
           new LinkedBlockingQueue<>(),
-          task -> {
-            Thread thread = new Thread(task, "batch-window");
-            thread.setDaemon(true);
-            return thread;
-          });
+          Thread.ofPlatform().name("batch-window").daemon().factory());
 
   /**
    * Publishes the records of a batch, and stops early after a failure or at the deadline.

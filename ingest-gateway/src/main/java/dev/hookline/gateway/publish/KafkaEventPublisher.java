@@ -4,6 +4,7 @@ import dev.hookline.contract.RecordCodec;
 import dev.hookline.contract.WebhookRecord;
 import dev.hookline.contract.WireRecord;
 import dev.hookline.gateway.GatewayConfig;
+import dev.hookline.gateway.limit.Deadline;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -20,6 +21,7 @@ import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.Metric;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.PartitionInfo;
 import org.apache.kafka.common.errors.InvalidTimestampException;
@@ -32,8 +34,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Publishes records to Kafka with acks=all. The producer's {@code send} may block for up to
- * max.block.ms while it waits for metadata or buffer space, so it is called on separate threads and
- * never blocks a request.
+ * max.block.ms while it waits for metadata or buffer space, and it compresses the record. So the
+ * caller's thread sends only a small record while both are at hand, and separate threads any other.
  */
 public final class KafkaEventPublisher implements EventPublisher {
 
@@ -51,11 +53,19 @@ public final class KafkaEventPublisher implements EventPublisher {
 
   private static final Duration CLOCK_ERROR_TTL = Duration.ofSeconds(30);
 
-  private record ClockError(String message, long atNanos) {}
+  /** How long the partitions are known after a sender thread has fetched them. */
+  private static final Duration PARTITIONS_TTL = Duration.ofSeconds(1);
+
+  private record Partitions(List<PartitionInfo> list, Deadline expiry) {}
+
+  private record ClockError(String message, Deadline expiry) {}
 
   private final KafkaProducer<byte[], byte[]> producer;
   private final String topic;
   private final ThreadPoolExecutor senders;
+  private final Metric freeBytes;
+  private final long minFreeBytes;
+  private volatile Partitions partitions = new Partitions(List.of(), Deadline.in(Duration.ZERO));
   private volatile Optional<ClockError> lastClockError = Optional.empty();
 
   /**
@@ -68,6 +78,12 @@ public final class KafkaEventPublisher implements EventPublisher {
     this.producer =
         new KafkaProducer<>(
             settings(kafka, timeouts), new ByteArraySerializer(), new ByteArraySerializer());
+    this.freeBytes =
+        producer.metrics().values().stream()
+            .filter(metric -> metric.metricName().name().equals("buffer-available-bytes"))
+            .findAny()
+            .orElseThrow();
+    this.minFreeBytes = kafka.buffer().bytes() / 2;
     this.senders =
         new ThreadPoolExecutor(
             SENDER_THREADS,
@@ -85,13 +101,13 @@ public final class KafkaEventPublisher implements EventPublisher {
    * @return whether Kafka returned the metadata
    */
   public boolean warmUp(Duration timeout) {
-    long deadlineNanos = System.nanoTime() + timeout.toNanos();
+    Deadline deadline = Deadline.in(timeout);
     while (true) {
       try {
         producer.partitionsFor(topic);
         return true;
       } catch (KafkaException e) {
-        if (System.nanoTime() - deadlineNanos >= 0) {
+        if (deadline.hasPassed()) {
           LOG.warn("Kafka returned no metadata for topic {}: {}", topic, e.toString());
           return false;
         }
@@ -126,12 +142,13 @@ public final class KafkaEventPublisher implements EventPublisher {
     // in-flight requests would only wait in the socket, whereas records that wait in the producer
     // are combined into fewer and larger batches.
     settings.put(ProducerConfig.MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION, 1);
+    // So batches form while a request is in flight, and a lone record need not wait for others.
+    settings.put(ProducerConfig.LINGER_MS_CONFIG, 0);
     settings.put(ProducerConfig.COMPRESSION_TYPE_CONFIG, "lz4");
     settings.put(ProducerConfig.MAX_REQUEST_SIZE_CONFIG, (int) kafka.maxRecordSize().bytes());
     settings.put(ProducerConfig.BUFFER_MEMORY_CONFIG, kafka.buffer().bytes());
     settings.put(ProducerConfig.BATCH_SIZE_CONFIG, BATCH_BYTES);
     settings.put(ProducerConfig.MAX_BLOCK_MS_CONFIG, timeouts.maxBlock().toMillis());
-    settings.put(ProducerConfig.LINGER_MS_CONFIG, timeouts.linger().toMillis());
     settings.put(ProducerConfig.REQUEST_TIMEOUT_MS_CONFIG, (int) timeouts.request().toMillis());
     settings.put(ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG, (int) timeouts.delivery().toMillis());
     return settings;
@@ -140,9 +157,15 @@ public final class KafkaEventPublisher implements EventPublisher {
   @Override
   public CompletableFuture<PublishOutcome> publish(WebhookRecord record, Duration timeout) {
     CompletableFuture<PublishOutcome> outcome = new CompletableFuture<>();
-    long deadlineNanos = System.nanoTime() + timeout.toNanos();
+    Deadline deadline = Deadline.in(timeout);
+    if (record.body().length <= BATCH_BYTES
+        && !partitions.expiry.hasPassed()
+        && (double) freeBytes.metricValue() > minFreeBytes) {
+      send(record, deadline, outcome, /* mayBlock= */ false);
+      return outcome;
+    }
     try {
-      senders.execute(() -> send(record, deadlineNanos, outcome));
+      senders.execute(() -> send(record, deadline, outcome, /* mayBlock= */ true));
     } catch (RejectedExecutionException e) {
       outcome.complete(
           new PublishOutcome.Failed("the send queue is full (" + QUEUE_CAPACITY + " records)"));
@@ -156,23 +179,28 @@ public final class KafkaEventPublisher implements EventPublisher {
    * Failed} only if it proves that no broker has written the record, and {@code Unknown} otherwise.
    */
   private void send(
-      WebhookRecord record, long deadlineNanos, CompletableFuture<PublishOutcome> outcome) {
-    if (System.nanoTime() - deadlineNanos >= 0) {
+      WebhookRecord record,
+      Deadline deadline,
+      CompletableFuture<PublishOutcome> outcome,
+      boolean mayBlock) {
+    if (deadline.hasPassed()) {
       outcome.complete(new PublishOutcome.Failed("timed out before the record was sent"));
       return;
     }
     Thread sender = Thread.currentThread();
     try {
-      // Fetch the partitions here, where blocking is allowed. The callback needs them for its error
-      // message, and must not wait for metadata.
-      List<PartitionInfo> partitions = producer.partitionsFor(topic);
+      if (mayBlock) {
+        partitions = new Partitions(producer.partitionsFor(topic), Deadline.in(PARTITIONS_TTL));
+      }
+      // The callback needs them for its error message, and must not wait for metadata.
+      List<PartitionInfo> leaders = partitions.list;
       // The returned future is not needed, because the callback gets the same result.
       var unused =
           producer.send(
               kafkaRecord(topic, record),
               (metadata, error) ->
                   outcome.complete(
-                      outcome(metadata, error, partitions, Thread.currentThread() == sender)));
+                      outcome(metadata, error, leaders, Thread.currentThread() == sender)));
     } catch (RuntimeException e) {
       outcome.complete(new PublishOutcome.Failed("the producer did not accept the record: " + e));
     } catch (Error e) {
@@ -193,7 +221,7 @@ public final class KafkaEventPublisher implements EventPublisher {
     }
     String reason = destination(metadata.partition(), partitions) + ": " + error;
     if (error instanceof InvalidTimestampException) {
-      lastClockError = Optional.of(new ClockError(reason, System.nanoTime()));
+      lastClockError = Optional.of(new ClockError(reason, Deadline.in(CLOCK_ERROR_TTL)));
     }
     boolean neverWritten =
         beforeAccepted
@@ -222,9 +250,7 @@ public final class KafkaEventPublisher implements EventPublisher {
    * that the broker's clock and ours disagree, but not which of them is wrong.
    */
   public Optional<String> clockError() {
-    return lastClockError
-        .filter(error -> System.nanoTime() - error.atNanos() < CLOCK_ERROR_TTL.toNanos())
-        .map(ClockError::message);
+    return lastClockError.filter(error -> !error.expiry().hasPassed()).map(ClockError::message);
   }
 
   /** Encodes a delivery as a Kafka record. */
@@ -237,13 +263,13 @@ public final class KafkaEventPublisher implements EventPublisher {
 
   @Override
   public void close(Duration timeout) {
-    long deadlineNanos = System.nanoTime() + timeout.toNanos();
+    Deadline deadline = Deadline.in(timeout);
     senders.shutdown();
     try {
       senders.awaitTermination(timeout.toNanos(), TimeUnit.NANOSECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
-    producer.close(Duration.ofNanos(Math.max(0, deadlineNanos - System.nanoTime())));
+    producer.close(deadline.remaining());
   }
 }

@@ -1,10 +1,10 @@
 package dev.hookline.gateway.publish;
 
 import dev.hookline.contract.WebhookRecord;
+import dev.hookline.gateway.limit.Deadline;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -44,9 +44,8 @@ public final class OutboxFallbackPublisher implements EventPublisher {
     CompletableFuture<PublishOutcome> first =
         kafkaFirst ? kafka.publish(record, fallbackDelay) : outbox.publish(record, timeout);
     EventPublisher second = kafkaFirst ? outbox : kafka;
-    return first
-        .copy()
-        .completeOnTimeout(STILL_PENDING, fallbackDelay.toNanos(), TimeUnit.NANOSECONDS)
+    return Deadline.in(fallbackDelay)
+        .limit(first, STILL_PENDING)
         .thenCompose(
             early -> {
               if (kafkaFirst && !first.isDone()) {

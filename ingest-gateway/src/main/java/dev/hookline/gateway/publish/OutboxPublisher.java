@@ -1,6 +1,7 @@
 package dev.hookline.gateway.publish;
 
 import dev.hookline.contract.WebhookRecord;
+import dev.hookline.gateway.limit.Deadline;
 import dev.hookline.outbox.Message;
 import dev.hookline.outbox.Outbox;
 import dev.hookline.outbox.OutboxConfig;
@@ -59,14 +60,16 @@ public final class OutboxPublisher implements EventPublisher {
       outcome.complete(
           new PublishOutcome.Failed("the outbox queue is full (" + QUEUE_CAPACITY + " records)"));
     }
-    return outcome
-        .orTimeout(timeout.toNanos(), TimeUnit.NANOSECONDS)
-        .exceptionally(
-            error -> {
+    Deadline.in(timeout)
+        .onExpiry(
+            outcome,
+            () -> {
+              outcome.complete(
+                  new PublishOutcome.Unknown(
+                      "the outbox did not respond within " + timeout.toMillis() + " ms"));
               queue.removeIf(queued -> queued.outcome().isDone());
-              return new PublishOutcome.Unknown(
-                  "the outbox did not respond within " + timeout.toMillis() + " ms");
             });
+    return outcome;
   }
 
   private void run() {

@@ -10,13 +10,10 @@ import java.time.Duration;
  * @param maxBlock {@code max.block.ms}
  * @param delivery {@code delivery.timeout.ms}
  * @param request {@code request.timeout.ms}; two attempts fit into the delivery timeout
- * @param linger {@code linger.ms}
  */
-public record PublishTimeouts(
-    Duration maxBlock, Duration delivery, Duration request, Duration linger) {
+public record PublishTimeouts(Duration maxBlock, Duration delivery, Duration request) {
 
   private static final Duration MAX_BLOCK = Duration.ofSeconds(1);
-  private static final Duration LINGER = Duration.ofMillis(5);
 
   /**
    * Derives the timeouts. The producer reports its outcome at least 1 s before the request times
@@ -26,6 +23,6 @@ public record PublishTimeouts(
    */
   public static PublishTimeouts within(Duration requestTimeout) {
     Duration delivery = requestTimeout.minus(MAX_BLOCK).minusSeconds(1);
-    return new PublishTimeouts(MAX_BLOCK, delivery, delivery.dividedBy(3), LINGER);
+    return new PublishTimeouts(MAX_BLOCK, delivery, delivery.dividedBy(3));
   }
 }

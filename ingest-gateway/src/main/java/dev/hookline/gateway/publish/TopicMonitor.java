@@ -2,12 +2,13 @@ package dev.hookline.gateway.publish;
 
 import dev.hookline.config.Periodic;
 import dev.hookline.gateway.GatewayConfig;
+import dev.hookline.gateway.limit.Deadline;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -43,12 +44,8 @@ public final class TopicMonitor implements AutoCloseable {
   private final Admin admin;
   private final ScheduledExecutorService scheduler =
       Executors.newSingleThreadScheduledExecutor(
-          task -> {
-            Thread thread = new Thread(task, "topic-monitor");
-            thread.setDaemon(true);
-            return thread;
-          });
-  private final CountDownLatch firstCheck = new CountDownLatch(1);
+          Thread.ofPlatform().name("topic-monitor").daemon().factory());
+  private final CompletableFuture<Boolean> firstCheck = new CompletableFuture<>();
   private LogState log = LogState.UNKNOWN;
   private volatile CheckResult lastCheck =
       new CheckResult("", 0, Optional.of("Kafka has not been checked yet"));
@@ -71,12 +68,8 @@ public final class TopicMonitor implements AutoCloseable {
 
   /** Waits for the first check, at most for the timeout. */
   public void awaitFirstCheck(Duration timeout) {
-    try {
-      if (!firstCheck.await(timeout.toNanos(), TimeUnit.NANOSECONDS)) {
-        LOG.warn("Kafka did not respond within {} ms", timeout.toMillis());
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
+    if (!Deadline.in(timeout).limit(firstCheck, false).join()) {
+      LOG.warn("Kafka did not respond within {} ms", timeout.toMillis());
     }
   }
 
@@ -111,7 +104,7 @@ public final class TopicMonitor implements AutoCloseable {
     if (!lastCheck.error().equals(previous.error())) {
       LOG.info("Kafka: {}", lastCheck.error().orElse("the topic is reachable"));
     }
-    firstCheck.countDown();
+    firstCheck.complete(true);
   }
 
   /** If a leader does not respond, the id is not confirmed, but the topic counts as reachable. */
@@ -155,14 +148,11 @@ public final class TopicMonitor implements AutoCloseable {
   }
 
   private CheckResult topicMissing() {
-    return new CheckResult(
-        "",
-        0,
-        Optional.of(
-            "topic "
-                + topic
-                + " does not exist; run 'hookline migrate', or the service 'migrations' of"
-                + " docker-compose"));
+    String error =
+        "topic "
+            + topic
+            + " does not exist; run 'hookline migrate', or the service 'migrations' of docker-compose";
+    return new CheckResult("", 0, Optional.of(error));
   }
 
   @Override

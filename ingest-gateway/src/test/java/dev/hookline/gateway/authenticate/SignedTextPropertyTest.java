@@ -92,7 +92,6 @@ class SignedTextPropertyTest implements EventPublisher {
           RecordLimit.DEFAULT,
           claims,
           this,
-          Runnable::run,
           metrics,
           new MonthLimit(System::nanoTime));
   private final Set<Reading> accepted = new HashSet<>();

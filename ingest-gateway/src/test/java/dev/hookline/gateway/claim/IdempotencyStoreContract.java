@@ -71,13 +71,13 @@ abstract class IdempotencyStoreContract {
   @Test
   void aCompletedClaimReturnsThePublishedContentHash() {
     acquire();
-    assertThat(store.complete(key, HASH).join()).isEqualTo(Transition.APPLIED);
+    store.complete(key, HASH).join();
     assertThat(store.claim(key).join()).isEqualTo(new AlreadyPublished(HASH));
   }
 
   @Test
   void aReleasedClaimCanBeAcquiredAgain() {
-    assertThat(store.release(key, acquire()).join()).isEqualTo(Transition.APPLIED);
+    store.release(key, acquire()).join();
     acquire();
   }
 
@@ -94,7 +94,7 @@ abstract class IdempotencyStoreContract {
   void aReleaseDoesNotUndoACompletedClaim() {
     Acquired mine = acquire();
     store.complete(key, HASH).join();
-    assertThat(store.release(key, mine).join()).isEqualTo(Transition.NOT_OWNER);
+    store.release(key, mine).join();
     assertThat(store.claim(key).join()).isEqualTo(new AlreadyPublished(HASH));
   }
 
@@ -103,7 +103,7 @@ abstract class IdempotencyStoreContract {
     Acquired first = acquire();
     store.release(key, first).join();
     acquire();
-    assertThat(store.release(key, first).join()).isEqualTo(Transition.NOT_OWNER);
+    store.release(key, first).join();
     assertThat(store.claim(key).join()).isInstanceOf(InFlight.class);
   }
 

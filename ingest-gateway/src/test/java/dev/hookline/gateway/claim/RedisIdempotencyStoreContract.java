@@ -89,8 +89,7 @@ abstract class RedisIdempotencyStoreContract extends IdempotencyStoreContract {
         }
         // Five waits of 100 ms, then the breaker is open; without it this would take 120 s.
         assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Duration.ofMinutes(1));
-        assertThat(store.complete(key(), ContentHash.of(new byte[0])).join())
-            .isEqualTo(Transition.UNAVAILABLE);
+        assertThat(store.complete(key(), ContentHash.of(new byte[0]))).succeedsWithin(TIMEOUT);
       } finally {
         redis().resume();
       }

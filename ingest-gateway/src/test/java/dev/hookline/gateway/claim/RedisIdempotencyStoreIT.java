@@ -97,9 +97,9 @@ class RedisIdempotencyStoreIT extends RedisIdempotencyStoreContract {
     ClaimKey key = key();
     try (var store = new RedisIdempotencyStore(settings, "", ClaimTtls.DEFAULT, 1_000)) {
       assertThat(store.warmUp(Duration.ofMinutes(1))).isTrue();
-      assertThat(store.release(key, (Acquired) store.claim(key).join()).join())
-          .isEqualTo(Transition.APPLIED);
-      assertThat(store.complete(key, "hash").join()).isEqualTo(Transition.APPLIED);
+      store.release(key, (Acquired) store.claim(key).join()).join();
+      assertThat(store.claim(key).join()).isInstanceOf(Acquired.class);
+      store.complete(key, "hash").join();
       assertThat(store.claim(key).join()).isEqualTo(new ClaimOutcome.AlreadyPublished("hash"));
     }
   }

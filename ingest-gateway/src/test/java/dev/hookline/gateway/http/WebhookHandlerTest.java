@@ -83,7 +83,6 @@ class WebhookHandlerTest {
         new RecordLimit(Size.parse("1MiB")),
         new ClaimService(claimStore, () -> topicId),
         publisher,
-        Runnable::run,
         metrics,
         new MonthLimit(System::nanoTime));
   }

@@ -78,7 +78,6 @@ class MonthLimitTest implements EventPublisher {
               new InMemoryIdempotencyStore(Clock.systemUTC(), ClaimTtls.DEFAULT),
               () -> Optional.of("t")),
           this,
-          Runnable::run,
           metrics,
           new MonthLimit(nanos::get));
 

@@ -1,9 +1,12 @@
 package dev.hookline.gateway.metrics;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.hookline.config.Secret;
+import dev.hookline.config.Settings;
+import dev.hookline.contract.RefusedDelivery;
 import dev.hookline.gateway.GatewayConfig;
 import dev.hookline.gateway.claim.ClaimService;
 import dev.hookline.gateway.claim.ClaimTtls;
@@ -12,9 +15,15 @@ import dev.hookline.gateway.http.GatewayServer;
 import dev.hookline.gateway.publish.KafkaEventPublisher;
 import dev.hookline.gateway.publish.PublishTimeouts;
 import dev.hookline.gateway.respond.Problem;
+import dev.hookline.gateway.respond.WebhookResponse;
 import dev.hookline.gateway.testing.Admin;
 import dev.hookline.gateway.testing.Configs;
 import dev.hookline.gateway.testing.ProviderClient;
+import dev.hookline.provider.Delivery;
+import dev.hookline.provider.OutgoingWebhook;
+import dev.hookline.provider.Provider;
+import dev.hookline.provider.Providers;
+import dev.hookline.provider.custom.SourceDescription;
 import dev.hookline.secrets.OrganisationConfig;
 import dev.hookline.secrets.WebhookSecret;
 import dev.hookline.testsupport.docs.Checkout;
@@ -37,6 +46,7 @@ import org.junit.jupiter.api.Test;
 /** No request of these tests is accepted, so they need no Kafka. */
 class RefusalCounterTest {
   private static final String NOW = "2026-03-01T10:00:00Z";
+  private static final String ID = "X-GitHub-Delivery";
   private static final String SIGNATURE = "X-Hub-Signature-256";
 
   private final Clock clock = Clock.fixed(Instant.parse(NOW), ZoneOffset.UTC);
@@ -195,6 +205,122 @@ class RefusalCounterTest {
     }
   }
 
+  @Test
+  void theLogHasEachRefusalOnceWithItsIdAndType() {
+    push().header(ID, "a").without(SIGNATURE).send();
+    wronglySigned().header(ID, "b").send();
+    sender.github("issues", "no JSON").header(ID, "c").send();
+    push().header(ID, "d").to("/webhooks/github/other").send();
+    push().header(ID, "e").to("/hook").send();
+    sender
+        .jira("{\"webhookEvent\": \"jira:issue_created\"}")
+        .header("X-Atlassian-Webhook-Identifier", "f")
+        .signed("X-Hub-Signature", new Secret("another"))
+        .send();
+    publisher.close(Duration.ZERO);
+    push().header(ID, "g").send();
+
+    assertThat(logged())
+        .containsExactly(
+            "acme/github push a signature-missing false",
+            "acme/github push b signature-mismatch false",
+            "acme/github issues c malformed-body true",
+            "/ push d not-found false",
+            "/ push e not-found false",
+            "acme/jira jira:issue_created f signature-mismatch false",
+            "acme/github push g not-confirmed true");
+    RefusedDelivery.Page all = metrics.refusalLog.read("");
+    assertThat(metrics.refusalLog.read(all.run() + ":6").refusals()).hasSize(1);
+    assertThat(metrics.refusalLog.read("earlier-run:6")).isEqualTo(all);
+  }
+
+  @Test
+  void aFloodPushesNoSignedRefusalOutOfTheLog() {
+    for (int i = 0; i < 3; i++) {
+      sender.github("push", "no JSON").header(ID, "signed").to("/webhooks/github/slow").send();
+    }
+    for (int i = 0; i < 205; i++) {
+      wronglySigned().send();
+    }
+
+    assertThat(logged()).hasSize(203).contains("slow/github push signed rate true");
+  }
+
+  @Test
+  void theLogHasNoSecretNoLongTextAndOfABodyOnlyTheIdAndTheType() {
+    SourceDescription shop =
+        Settings.of(
+            SourceDescription.class,
+            Map.of(
+                "signature",
+                "header:" + SIGNATURE + " sha256=",
+                "id",
+                "id",
+                "type",
+                "kind",
+                "redact",
+                "email"));
+    server
+        .organisations()
+        .replace(
+            Map.of(
+                "acme",
+                new OrganisationConfig(
+                    Map.of("custom-shop", WebhookSecret.listOf(Configs.TOKEN)),
+                    Map.of("custom-shop", shop),
+                    Optional.empty())));
+    String secret = Configs.TOKEN.reveal();
+    for (String id : List.of("evt_1", "x" + secret, "x".repeat(250) + secret)) {
+      sender
+          .github(
+              "push",
+              "{\"id\": \"%s\", \"kind\": \"paid\", \"email\": \"ann@example.com\"}".formatted(id))
+          .to("/webhooks/custom-shop/acme")
+          .send();
+    }
+    push().header(ID, secret).to("/webhooks/github/" + secret + "?token=" + secret).send();
+
+    assertThat(metrics.refusalLog.read("").refusals())
+        .extracting(one -> one.type() + " " + one.id())
+        .containsExactly(
+            "paid evt_1", "paid (has a secret)", "paid (too long)", "push (has a secret)");
+    assertThat(metrics.refusalLog.read("").toString()).doesNotContain(secret, "ann@");
+  }
+
+  @Test
+  void theLogKnowsTheIdThatEachProviderSends() {
+    for (Provider provider : Providers.all().values()) {
+      byte[] body = "{}".getBytes(UTF_8);
+      Map<String, String> headers =
+          provider.sign(
+              new OutgoingWebhook("push", "id-1", "7", body, clock.instant()), Configs.TOKEN);
+      metrics.refusalLog.configure((org, source) -> Optional.of(provider), text -> false);
+      metrics.refusalLog.record(
+          new Delivery(
+              "acme",
+              provider.name(),
+              name -> Optional.ofNullable(headers.get(name)),
+              body,
+              clock.instant()),
+          WebhookResponse.internalError(),
+          /* isSigned= */ true);
+
+      assertThat(metrics.refusalLog.read("").refusals().getLast().id())
+          .as(provider.name())
+          .isEqualTo(headers.containsValue("id-1") ? "id-1" : "");
+    }
+  }
+
+  private List<String> logged() {
+    return metrics.refusalLog.read("").refusals().stream()
+        .map(
+            one ->
+                "%s/%s %s %s %s %s"
+                    .formatted(
+                        one.org(), one.source(), one.type(), one.id(), one.reason(), one.signed()))
+        .toList();
+  }
+
   private void configureOnly(String org, String source) {
     OrganisationConfig settings =
         new OrganisationConfig(
@@ -211,7 +337,7 @@ class RefusalCounterTest {
   }
 
   private JsonNode refusals() {
-    return server.organisations().describeRefusals();
+    return metrics.refusals.describe();
   }
 
   private List<String> entries() {

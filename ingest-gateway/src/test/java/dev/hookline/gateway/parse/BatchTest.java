@@ -70,7 +70,6 @@ class BatchTest implements EventPublisher {
           new RecordLimit(Size.parse("1MiB")),
           claims,
           this,
-          Runnable::run,
           metrics,
           new MonthLimit(System::nanoTime));
   private volatile Function<String, CompletableFuture<PublishOutcome>> outcomeOfId =

@@ -74,7 +74,6 @@ class CustomSourceTest implements EventPublisher {
               new InMemoryIdempotencyStore(Clock.systemUTC(), ClaimTtls.DEFAULT),
               () -> Optional.of("topic")),
           this,
-          Runnable::run,
           metrics,
           new MonthLimit(System::nanoTime));
 

@@ -162,6 +162,23 @@ abstract class KafkaEventPublisherContract {
     }
   }
 
+  /** A call that waited for the buffer would return with its failure. */
+  @Test
+  void aFullBufferDoesNotBlockTheCaller() {
+    byte[] noise = new byte[60_000];
+    new Random(7).nextBytes(noise);
+    WebhookRecord record = record(noise);
+    kafka().pause();
+    try {
+      for (int i = 0; i < 2_000; i++) {
+        assertThat(publisher.publish(record, Duration.ofSeconds(2))).isNotDone();
+      }
+      publisher.close(Duration.ZERO);
+    } finally {
+      kafka().resume();
+    }
+  }
+
   /** A paused broker returns no metadata, so a cold producer accepts no record. */
   @Test
   void warmUpFetchesTheMetadataBeforeTheFirstRecord() {

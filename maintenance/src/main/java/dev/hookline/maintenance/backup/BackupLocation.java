@@ -127,7 +127,7 @@ final class BackupLocation {
         .collect(Collectors.joining(", "));
   }
 
-  private boolean isFolder() {
+  boolean isFolder() {
     return root.startsWith("/");
   }
 }

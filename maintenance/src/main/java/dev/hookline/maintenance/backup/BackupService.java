@@ -10,15 +10,19 @@ import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.ClickHouseException;
 import dev.hookline.clients.clickhouse.Literals;
 import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.contract.SqlQuotes;
 import dev.hookline.maintenance.table.MergeTreeTable;
 import dev.hookline.maintenance.table.StagingTables;
 import dev.hookline.schema.Schema;
+import dev.hookline.schema.WorkDatabase;
+import dev.hookline.schema.WorkDatabase.WorkObject;
 import dev.hookline.status.StoredLosses;
 import dev.hookline.tables.UserTables;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -26,6 +30,7 @@ import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.StringJoiner;
 import java.util.TreeSet;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
@@ -56,6 +61,7 @@ public final class BackupService {
   private final BackupLocation location;
   private final Duration fullInterval;
   private final int keep;
+  private volatile Optional<String> omission = Optional.empty();
   private volatile OptionalLong lastScheduledNanos = OptionalLong.empty();
 
   /**
@@ -261,6 +267,67 @@ public final class BackupService {
     return folder.remove(removable.headSet(oldestKept));
   }
 
+  /** Returns what the last backup that this service made lacks of the {@link WorkDatabase}. */
+  public Optional<String> omission() {
+    return omission;
+  }
+
+  /**
+   * Returns the element of {@code BACKUP} for the work database. A folder may be on ClickHouse's
+   * disk, so the largest tables are left out if the copy would take over a quarter of its free
+   * space.
+   */
+  private String workElement() {
+    List<WorkObject> objects = new ArrayList<>(WorkDatabase.objects(writer));
+    if (objects.isEmpty()) {
+      return "";
+    }
+    objects.sort(Comparator.comparingLong(WorkObject::bytes));
+    String work = WorkDatabase.nameFor(writer.database());
+    long room =
+        location.isFolder()
+            ? writer.one(Sql.of("SELECT intDiv(filesystemAvailable(), 4)"), Long.class)
+            : Long.MAX_VALUE;
+    StringJoiner except = new StringJoiner(", ", " EXCEPT TABLES ", "").setEmptyValue("");
+    for (WorkObject object : objects) {
+      room -= object.bytes();
+      if (room < 0 || StagingTables.isStaging(object.name())) {
+        except.add(work + "." + SqlQuotes.identifier(object.name()));
+      }
+    }
+    if (room < 0) {
+      omission =
+          Optional.of(
+              "the disk is too full for all of "
+                  + work
+                  + ", so the backup has it"
+                  + except
+                  + "; drop large tables there");
+    }
+    return ", DATABASE " + work + except;
+  }
+
+  /** Leaves the work database out of a second attempt, because it must not prevent a backup. */
+  private void copy(Backup backup, String id, List<String> tables) {
+    omission = Optional.empty();
+    String work = workElement();
+    String head = "BACKUP TABLE " + String.join(", TABLE ", tables);
+    String tail = " TO " + location.clause(backup) + ", id = ";
+    try {
+      location.copy(head + work + tail + Literals.of(id));
+    } catch (HooklineException e) {
+      // The statement has no such row if it has lost the race for its id, or is still running.
+      Sql failed =
+          Sql.of(
+              "SELECT id FROM system.backups WHERE status = 'BACKUP_FAILED' AND position(name, {path:String}) > 0");
+      if (work.isEmpty() || writer.strings(failed.bind("path", backup.path())).isEmpty()) {
+        throw e;
+      }
+      location.copy(head + tail + Literals.of(id + "-again"));
+      omission = Optional.of("the backup lacks the work database: " + e.getMessage());
+    }
+  }
+
   private Backup create(String id, Optional<Backup> newest) {
     newest.ifPresent(this::requireInDatabase);
     List<String> tables =
@@ -277,10 +344,8 @@ public final class BackupService {
     // Checks before and after, because data that is repaired meanwhile may miss the backup.
     boolean wasIntact = missingData().isEmpty();
     writer.insert(STARTED, "TSV", name.getBytes(UTF_8));
-    String sql =
-        "BACKUP TABLE %s TO %s, id = %s"
-            .formatted(String.join(", TABLE ", tables), location.clause(backup), Literals.of(id));
-    new ChainFolder(Path.of(location())).writeDurably(backup.path(), () -> location.copy(sql));
+    new ChainFolder(Path.of(location()))
+        .writeDurably(backup.path(), () -> copy(backup, id, tables));
     if (wasIntact && missingData().isEmpty()) {
       writer.insert(INTACT, "TSV", name.getBytes(UTF_8));
     }

@@ -12,12 +12,15 @@ import dev.hookline.clients.clickhouse.TableSync;
 import dev.hookline.maintenance.table.MergeTreeTable;
 import dev.hookline.maintenance.table.MergeTreeTable.Column;
 import dev.hookline.maintenance.table.StagingTables;
+import dev.hookline.maintenance.table.TableFailures;
 import dev.hookline.schema.BackupFormat;
 import dev.hookline.schema.DeletedRows;
 import dev.hookline.schema.Deletion;
 import dev.hookline.schema.LogEntry;
 import dev.hookline.schema.Migration;
 import dev.hookline.schema.Schema;
+import dev.hookline.schema.WorkDatabase;
+import dev.hookline.schema.WorkDatabase.WorkObject;
 import dev.hookline.tables.typed.TypedTables;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
@@ -74,7 +77,11 @@ final class Restore {
     Map<String, MergeTreeTable> live = MergeTreeTable.all(writer);
     long added = 0;
     List<String> skipped = new ArrayList<>();
+    List<String> notes = new ArrayList<>();
     for (Source source : sources()) {
+      if (source.table().equals(BackupService.STARTED)) {
+        notes.addAll(restoreWork(WorkDatabase.nameFor(source.database()), progress));
+      }
       progress.accept("restoring " + source.table());
       MergeTreeTable target = live.get(source.table());
       // A migration log is not merged, because the live log describes the live tables.
@@ -88,20 +95,70 @@ final class Restore {
       stage(source);
       if (target == null) {
         added += count(staged);
-        TableSync.adopt(writer, staged);
-        // The forced merge rewrites each part and syncs it to disk, which RESTORE does not do.
-        execute("OPTIMIZE TABLE %s FINAL SETTINGS optimize_throw_if_noop = 1".formatted(staged));
-        execute(
-            "ALTER TABLE %s RESET SETTING max_suspicious_broken_parts, max_suspicious_broken_parts_bytes"
-                .formatted(staged));
-        execute("RENAME TABLE %s TO %s".formatted(staged, identifier(source.table())));
+        adopt(source);
       } else {
         added += addMissingRows(target);
       }
       staging.dropAll();
     }
     format.corrections(writer.database()).forEach(statement -> writer.execute(Sql.of(statement)));
-    return new RestoreResult(backup, added, List.copyOf(skipped));
+    return new RestoreResult(backup, added, List.copyOf(skipped), notes);
+  }
+
+  /**
+   * Restores the builder's tables and views that no longer exist. It merges no rows, because a
+   * corrected lookup table would get its old rows back.
+   *
+   * @return a line for each object that it has not restored
+   */
+  private List<String> restoreWork(String database, Consumer<String> progress) {
+    List<Source> sources =
+        allSources().stream().filter(one -> one.database().equals(database)).toList();
+    String name = WorkDatabase.nameFor(writer.database());
+    Restore work = new Restore(writer.withDatabase(name), location, backup);
+    List<String> live = WorkDatabase.objects(writer).stream().map(WorkObject::name).toList();
+    List<String> notes = new ArrayList<>();
+    TableFailures failures = new TableFailures();
+    for (Source source : sources) {
+      String table = name + "." + source.table();
+      progress.accept("restoring " + table);
+      if (live.contains(source.table())) {
+        notes.add(table + " is not restored, because it exists");
+        continue;
+      }
+      failures.attempt(
+          table,
+          () -> {
+            execute("CREATE DATABASE IF NOT EXISTS " + name);
+            StagingTables.dropAllRuns(work.writer, COMMAND);
+            work.stage(source);
+            work.adopt(source);
+          });
+    }
+    if (!failures.messages().isEmpty()) {
+      failures.attempt(name, work.staging::dropAll);
+    }
+    failures.messages().forEach(failure -> notes.add("warning: could not restore " + failure));
+    return notes;
+  }
+
+  /** Gives the staging table the name of its source. */
+  private void adopt(Source source) {
+    if (hasParts()) {
+      TableSync.adopt(writer, staged);
+      // The forced merge rewrites each part and syncs it to disk, which RESTORE does not do.
+      execute("OPTIMIZE TABLE %s FINAL SETTINGS optimize_throw_if_noop = 1".formatted(staged));
+      execute(
+          "ALTER TABLE %s RESET SETTING max_suspicious_broken_parts, max_suspicious_broken_parts_bytes"
+              .formatted(staged));
+    }
+    execute("RENAME TABLE %s TO %s".formatted(staged, identifier(source.table())));
+  }
+
+  private boolean hasParts() {
+    String sql =
+        "SELECT name FROM system.tables WHERE database = currentDatabase() AND name = {name:String} AND endsWith(engine, 'MergeTree')";
+    return !writer.strings(Sql.of(sql).bind("name", staged)).isEmpty();
   }
 
   /**
@@ -119,9 +176,11 @@ final class Restore {
                 staged,
                 location.clause(backup));
     location.copy(restore + ", structure_only = 1");
-    execute(
-        "ALTER TABLE %s MODIFY SETTING max_suspicious_broken_parts = %d, max_suspicious_broken_parts_bytes = %d"
-            .formatted(staged, Long.MAX_VALUE, Long.MAX_VALUE));
+    if (hasParts()) {
+      execute(
+          "ALTER TABLE %s MODIFY SETTING max_suspicious_broken_parts = %d, max_suspicious_broken_parts_bytes = %d"
+              .formatted(staged, Long.MAX_VALUE, Long.MAX_VALUE));
+    }
     location.copy(restore + ", allow_different_table_def = 1");
   }
 
@@ -131,6 +190,12 @@ final class Restore {
    * the backup was restored.
    */
   private List<Source> sources() {
+    List<Source> all = allSources();
+    List<String> work = all.stream().map(one -> WorkDatabase.nameFor(one.database())).toList();
+    return all.stream().filter(one -> !work.contains(one.database())).toList();
+  }
+
+  private List<Source> allSources() {
     String sql =
         """
         SELECT arrayJoin(extractAll(raw_blob, '<name>metadata/([^/<]+/[^/<]+)[.]sql</name>')) AS path,

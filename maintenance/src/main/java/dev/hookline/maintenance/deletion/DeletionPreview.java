@@ -6,6 +6,7 @@ import dev.hookline.schema.DeletedRows;
 import dev.hookline.schema.DeletedRows.Columns;
 import dev.hookline.schema.Deletion;
 import dev.hookline.schema.Schema;
+import dev.hookline.schema.WorkDatabase;
 import dev.hookline.tables.UserTables;
 import dev.hookline.tables.typed.TypedTable;
 import dev.hookline.tables.typed.TypedTables;
@@ -21,6 +22,7 @@ import java.util.stream.Collectors;
  *
  * @param draft the record to add
  * @param computedTables the current states, rollups and derived tables that read a changed table
+ * @param copies the tables of the work database, which a deletion does not change
  * @param remaining the organisation's other events
  * @param withoutPayload the events that a condition has seen without their payload
  * @param unknownIds the given ids that no selected event has
@@ -31,6 +33,7 @@ public record DeletionPreview(
     long rejects,
     List<TableRows> tables,
     List<String> computedTables,
+    List<String> copies,
     long remaining,
     long withoutPayload,
     List<String> unknownIds) {
@@ -93,6 +96,10 @@ public record DeletionPreview(
         rejects,
         tables,
         new UserTables(client).computedFrom(changed),
+        WorkDatabase.objects(client).stream()
+            .filter(object -> !object.engine().equals("View"))
+            .map(object -> WorkDatabase.nameFor(client.database()) + "." + object.name())
+            .toList(),
         all - events.stream().mapToLong(Events::events).sum(),
         selection.where().filter(where -> where.contains("payload")).isEmpty()
             ? 0

@@ -106,9 +106,12 @@ public record Selection(
    * chosen by its position, because a conflict shares its identity with an event that may stay.
    */
   Sql chosen() {
+    // The exact mode reads far more than an index selects, and only a user's condition may differ
+    // between the copies of a row: see views/v_events.sql.
+    String settings = where.isEmpty() ? " SETTINGS use_skip_indexes_if_final_exact_mode = 0" : "";
     String events =
-        "SELECT %s FROM (SELECT * FROM normalized_events FINAL WHERE %s)"
-            .formatted(Columns.EVENTS.hashesOfEachId(), filter("event_time"));
+        "SELECT %s FROM (SELECT * FROM normalized_events FINAL WHERE %s%s)"
+            .formatted(Columns.EVENTS.hashesOfEachId(), filter("event_time"), settings);
     // Outside the subquery, no parenthesis in the user's condition can widen the selection.
     return Sql.of(
         where
@@ -173,6 +176,13 @@ public record Selection(
     type.ifPresent(name -> all.add("event_type = " + Literals.of(name)));
     cutOff().ifPresent(day -> all.add(time + " < " + Literals.of(day)));
     if (!ids.isEmpty()) {
+      // This comparison is there only because it can use the index by_row_id.
+      List<String> indexed =
+          ids.stream()
+              .flatMap(id -> Stream.of(id, id.replaceFirst("^[^:]*:[^:]*:", "")))
+              .map(id -> id.split("@revision-", 2)[0])
+              .toList();
+      all.add("replaceRegexpOne(event_id, '@revision-.*', '') IN " + Literals.of(indexed));
       String rowId = "replaceRegexpOne(event_id, " + Literals.of(RowIds.REVISION) + ", '')";
       String matches = "%1$s IN %2$s OR concat(org, ':', source, ':', %1$s) IN %2$s";
       all.add(

@@ -22,6 +22,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One pass of an erasure over ClickHouse (a sweep). It replaces the erased strings in the stored
@@ -37,8 +38,32 @@ final class DatabaseSweep {
    * The last swept block of a partition, which the next sweep can skip.
    *
    * @param erasures the hash of the applied erasures, because a new one needs all rows again
+   * @param parts the hash of the partition's {@link PartFiles}, if all their rows were swept
    */
-  private record SweptBlock(String erasures, long block) {}
+  private record SweptBlock(String erasures, long block, @Nullable String parts) {}
+
+  /**
+   * Identifies the stored content of a partition. A block number cannot, because a restored or
+   * attached row keeps its old one. The parts' names are left out, because a mutation of any
+   * partition changes them all.
+   */
+  private record PartFiles(long rows, long lastBlock, String hash) {
+    private static final String QUERY =
+        """
+        SELECT sum(p.rows) AS rows, max(max_block_number) AS last_block,
+            hex(sipHash128(arraySort(groupArray(hash_of_all_files)))) AS hash
+        FROM system.parts AS p
+        WHERE database = currentDatabase() AND table = {table:String} AND active
+            AND (partition_id = {partition:String} OR partition_id LIKE concat('patch-%-', {partition:String}))""";
+
+    static PartFiles read(ClickHouseClient client, SweptRows rows) {
+      return client.one(rows.bind(QUERY).bind("table", rows.table().name()), PartFiles.class);
+    }
+
+    boolean hasNoInsertSince(PartFiles earlier) {
+      return rows == earlier.rows && lastBlock == earlier.lastBlock;
+    }
+  }
 
   private final ClickHouseClient writer;
   private final Scrubber scrubber;
@@ -49,9 +74,11 @@ final class DatabaseSweep {
   private final Consumer<String> warnings;
   private final TableFailures failures = new TableFailures();
   private final Map<String, Long> counts = new LinkedHashMap<>();
+  private final Map<String, SweptBlock> positions = new HashMap<>();
   private final Map<String, SweptBlock> swept = new HashMap<>();
   private final Map<String, SweptBlock> unsaved = new HashMap<>();
   private Optional<FeedPosition> limit = Optional.empty();
+  private String unfilteredErasures = "";
 
   DatabaseSweep(
       ClickHouseClient writer,
@@ -69,18 +96,27 @@ final class DatabaseSweep {
     this.warnings = warnings;
   }
 
-  /** Leaves the rows after a position to the next sweep too. */
-  void markOnlyUpTo(FeedPosition position) {
+  /**
+   * Leaves the rows after a position to the next sweep too.
+   *
+   * @param otherErasures the hash of the erasures that the scrubber's filter does not know
+   */
+  void markOnlyUpTo(FeedPosition position, String otherErasures) {
     limit = Optional.of(position);
+    unfilteredErasures = otherErasures;
   }
 
   /**
    * Replaces the erased strings in the tables, and returns the number of changed rows by table.
    * {@code normalized_events} must be first in the list.
+   *
+   * @param allRows whether to distrust the swept block numbers. A partition of the events is then
+   *     skipped only if it consists of the very files that a sweep has left
    */
   Map<String, Long> sweepTables(List<MergeTreeTable> tables, boolean allRows) {
+    positions.putAll(PositionStore.read(writer, POSITIONS, SweptBlock.class));
     if (!allRows) {
-      swept.putAll(PositionStore.read(writer, POSITIONS, SweptBlock.class));
+      swept.putAll(positions);
       swept.values().removeIf(saved -> !saved.erasures().equals(erasuresHash));
     }
     RowRewrite.completeCommitted(writer, tables, failures);
@@ -91,7 +127,7 @@ final class DatabaseSweep {
     FeedPosition position = FeedPosition.read(writer);
     for (MergeTreeTable table : tables) {
       if (table.name().equals(EVENTS)) {
-        sweepTable(table, position, List.of());
+        unswept(table, position, List.of()).forEach(rows -> sweepEventPartition(rows, position));
       } else if (!stored.contains(table.name())) {
         failures.attempt(table.name(), () -> sweepTable(table, position, tables));
       }
@@ -117,7 +153,8 @@ final class DatabaseSweep {
         Sql.of("SELECT DISTINCT _partition_id FROM normalized_events WHERE ${events}")
             .with("events", events);
     for (String partition : writer.strings(partitions)) {
-      sweepEventRows(new SweptRows(table, partition, 0, events));
+      removePayloads(new SweptRows(table, partition, 0, events));
+      clearTypedTables(partition);
     }
   }
 
@@ -157,17 +194,39 @@ final class DatabaseSweep {
       MergeTreeTable table, FeedPosition position, List<MergeTreeTable> sources) {
     for (SweptRows rows : unswept(table, position, sources)) {
       report(rows);
-      if (!table.name().equals(EVENTS)) {
-        sweepRows(rows, events -> {});
-      } else if (!sweepEventRows(rows)) {
-        continue;
-      }
-      markSwept(rows, position);
+      sweepRows(rows, events -> {});
+      markSwept(rows, position, null);
       if (table.hasColumn("payload")) {
         // Saves the progress now, because a month of payloads takes too long to sweep again.
         savePositions();
       }
     }
+  }
+
+  private void sweepEventPartition(SweptRows rows, FeedPosition position) {
+    Optional<PartFiles> before =
+        rows.firstBlock() == 0 ? Optional.of(PartFiles.read(writer, rows)) : Optional.empty();
+    if (before.filter(files -> wereSwept(rows, files, erasuresHash)).isEmpty()) {
+      report(rows);
+      removePayloads(rows);
+    }
+    Optional<String> sweptParts =
+        before
+            .filter(files -> limit.isEmpty() || wereSwept(rows, files, unfilteredErasures))
+            .flatMap(
+                files ->
+                    Optional.of(PartFiles.read(writer, rows))
+                        .filter(after -> after.hasNoInsertSince(files)))
+            .map(PartFiles::hash);
+    if (clearTypedTables(rows.partition())) {
+      markSwept(rows, position, sweptParts.orElse(null));
+      savePositions();
+    }
+  }
+
+  private boolean wereSwept(SweptRows rows, PartFiles files, String erasures) {
+    SweptBlock saved = positions.get(positionName(rows.table(), rows.partition()));
+    return saved != null && saved.erasures().equals(erasures) && files.hash().equals(saved.parts());
   }
 
   private void sweepUserTable(MergeTreeTable table, FeedPosition position, FeedPosition covered) {
@@ -177,15 +236,16 @@ final class DatabaseSweep {
       ErasureScope scope = new UserTableScope(writer, scrubber, rows, beforeChange);
       TypedRowEraser.of(writer, table.name(), rows.partition(), beforeChange)
           .ifPresent(eraser -> count(table, eraser.erase(scope, warnings)));
-      markSwept(rows, covered);
+      markSwept(rows, covered, null);
     }
   }
 
-  private void markSwept(SweptRows rows, FeedPosition position) {
+  private void markSwept(SweptRows rows, FeedPosition position, @Nullable String parts) {
     Long last =
         limit.orElse(position).table(rows.table().name()).lastBlocks().get(rows.partition());
     if (last != null) {
-      unsaved.put(positionName(rows.table(), rows.partition()), new SweptBlock(erasuresHash, last));
+      unsaved.put(
+          positionName(rows.table(), rows.partition()), new SweptBlock(erasuresHash, last, parts));
     }
   }
 
@@ -204,17 +264,23 @@ final class DatabaseSweep {
 
   /**
    * Removes the payloads that contain an erased string from the given events, and replaces such
-   * strings in their other columns. Then it clears the values that typed tables had extracted from
-   * the removed payloads. Returns false if a typed table could not be updated.
+   * strings in their other columns.
    */
-  private boolean sweepEventRows(SweptRows rows) {
+  private void removePayloads(SweptRows rows) {
     // The typed tables read the payloads first. A broken one only causes a warning.
     sweepRows(
         rows,
         events -> TypedTables.fill(writer, List.of(rows.partition()), events).forEach(warnings));
+  }
+
+  /**
+   * Clears the values that typed tables had extracted from removed payloads. Returns false if a
+   * typed table could not be updated.
+   */
+  private boolean clearTypedTables(String partition) {
     boolean isComplete = true;
     for (String table : TypedTables.storedNames(writer)) {
-      isComplete &= failures.attempt(table, () -> clearErased(table, rows.partition()));
+      isComplete &= failures.attempt(table, () -> clearErased(table, partition));
     }
     return isComplete;
   }

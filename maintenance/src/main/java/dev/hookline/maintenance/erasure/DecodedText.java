@@ -47,13 +47,15 @@ final class DecodedText {
   static DecodedText of(String original) {
     DecodedText decoded = new DecodedText(original, null);
     // The payload of a rejected record is stored as received, so it may be form-encoded.
-    boolean isForm = original.startsWith("payload=") || LOOKS_LIKE_FORM.matcher(original).matches();
+    boolean isForm =
+        original.startsWith("payload=")
+            || (original.contains("=") && LOOKS_LIKE_FORM.matcher(original).matches());
     if (isForm) {
       decoded = decoded.replace(FORM_ESCAPE, escape -> URLDecoder.decode(escape, UTF_8));
     }
     // Outside JSON, a backslash can be literal, as in C:\tom.
-    boolean hasJsonEscapes = isForm || looksLikeJson(original) || original.contains("\\u");
-    if (hasJsonEscapes && decoded.text.contains("\\")) {
+    if (decoded.text.contains("\\")
+        && (isForm || looksLikeJson(original) || original.contains("\\u"))) {
       decoded = decoded.replace(JSON_ESCAPE, DecodedText::unescape);
     }
     if (decoded.text.contains("%")) {
@@ -64,8 +66,20 @@ final class DecodedText {
         : decoded.replace(GRAPHEME, letter -> Normalizer.normalize(letter, NFC));
   }
 
+  /** Returns whether a text is ASCII, and neither it nor any part of it has anything to decode. */
+  static boolean isPlain(String text) {
+    if (text.contains("\\") || text.contains("%") || (text.contains("+") && text.contains("="))) {
+      return false;
+    }
+    int bits = 0;
+    for (int i = 0; i < text.length(); i++) {
+      bits |= text.charAt(i);
+    }
+    return bits < 128;
+  }
+
   static boolean looksLikeJson(String text) {
-    return LOOKS_LIKE_JSON.matcher(text).lookingAt();
+    return (text.contains("{") || text.contains("[")) && LOOKS_LIKE_JSON.matcher(text).lookingAt();
   }
 
   String text() {

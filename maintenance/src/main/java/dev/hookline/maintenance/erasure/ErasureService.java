@@ -142,6 +142,7 @@ public final class ErasureService {
                 ErasureStep.count(counts, ErasureStep.OUTBOX, sweep.preview(scrubber, remainders)));
     List<String> lines = new ArrayList<>();
     TypedTables.list(writer).forEach(table -> lines.addAll(TypedRowEraser.describe(writer, table)));
+    new WorkSweep(writer, scrubber, counts, lines::add).preview(remainders);
     for (String table : writer.strings(READING_PAYLOADS)) {
       lines.add(
           table

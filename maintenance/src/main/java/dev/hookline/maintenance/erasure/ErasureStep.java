@@ -67,6 +67,9 @@ public final class ErasureStep implements SweepStep, AutoCloseable {
   /** Has the hash of the erasures of which the computed tables were last rid. */
   private static final StoredTask REFRESH = new StoredTask("refresh");
 
+  /** Has the hash of the erasures of which the work database is rid, if any. */
+  private static final StoredTask WORK = new StoredTask("work");
+
   private final ClickHouseClient writer;
   private final RemovalLog log;
   private final ErasureKeyFile keys;
@@ -86,6 +89,7 @@ public final class ErasureStep implements SweepStep, AutoCloseable {
   private boolean needsRecount = true;
 
   private Set<Erasure> sweptErasures = Set.of();
+  private boolean isUnfinished;
 
   /** Creates a step that erases in ClickHouse, and in the outbox if one is configured. */
   public ErasureStep(
@@ -118,6 +122,7 @@ public final class ErasureStep implements SweepStep, AutoCloseable {
   public Set<String> run(Sweep sweep) {
     Set<Erasure> erasures = log.erasures(keys::key);
     sweptErasures = erasures;
+    isUnfinished = false;
     if (erasures.isEmpty()) {
       return Set.of();
     }
@@ -135,6 +140,18 @@ public final class ErasureStep implements SweepStep, AutoCloseable {
       sweep.journal().recomputeUrgently();
       REFRESH.store(writer, hash(erasures));
     }
+    String workState = WORK.read(writer);
+    if (allRows || !workState.equals(hash(erasures))) {
+      sweep.progress().accept("erasing in the work database");
+      if (!workState.isEmpty()) {
+        WORK.store(writer, "");
+      }
+      isUnfinished =
+          !new WorkSweep(writer, scrubber(erasures), sweep.changedRows(), warnings).run();
+      if (!isUnfinished) {
+        WORK.store(writer, hash(erasures));
+      }
+    }
     if (outbox.isPresent()) {
       sweep.progress().accept("erasing in the outbox");
       count(
@@ -143,6 +160,11 @@ public final class ErasureStep implements SweepStep, AutoCloseable {
           outbox.get().run(scrubber(erasures), hash(erasures), allRows));
     }
     return RemovalLog.ids(erasures, List.of());
+  }
+
+  /** Returns whether the last sweep has left an erased string in the work database. */
+  public boolean isUnfinished() {
+    return isUnfinished;
   }
 
   private void sweepTables(Set<Erasure> erasures, Sweep sweep) {
@@ -167,7 +189,7 @@ public final class ErasureStep implements SweepStep, AutoCloseable {
     }
     Scrubber scrubber = new Scrubber(keys.key(erasures), erasures, candidates);
     DatabaseSweep pass = pass(scrubber, erasures, sweep.journal(), sweep.progress());
-    limit.ifPresent(pass::markOnlyUpTo);
+    limit.ifPresent(position -> pass.markOnlyUpTo(position, hash(others)));
     pass.sweepTables(tables, allRows)
         .forEach((table, rows) -> count(sweep.changedRows(), table, rows));
     sweep.failures().addAll(pass.failures());

@@ -1,8 +1,10 @@
 package dev.hookline.maintenance.erasure;
 
 import java.math.BigDecimal;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Converts numbers such as {@code 4.2e3} and {@code 4200.0} to their plain form, {@code 4200}. */
@@ -21,14 +23,49 @@ final class NumberNotation {
     return NUMBER.matcher(text).matches();
   }
 
-  /** Returns the numbers with a fraction or an exponent. A loop rules out most texts sooner. */
+  /**
+   * Returns the numbers with a fraction or an exponent. A loop finds where one may start, because
+   * the pattern's own search is much slower.
+   */
   static List<MatchResult> findNotPlain(String text) {
-    for (int i = 1; i < text.length(); i++) {
-      if (Character.isDigit(text.charAt(i - 1)) && ".eE".indexOf(text.charAt(i)) >= 0) {
-        return NOT_PLAIN.matcher(text).results().toList();
+    List<MatchResult> numbers = new ArrayList<>();
+    for (int end = 0; end < text.length(); end++) {
+      int start = end;
+      while (end < text.length() && text.charAt(end) <= '9' && text.charAt(end) >= '0') {
+        end++;
+      }
+      if (start < end && end < text.length() && ".eE".indexOf(text.charAt(end)) >= 0) {
+        Matcher number = NOT_PLAIN.matcher(text).useTransparentBounds(true);
+        if (number.region(start, text.length()).lookingAt()) {
+          numbers.add(number.toMatchResult());
+          end = number.end();
+        }
       }
     }
-    return List.of();
+    return numbers;
+  }
+
+  /**
+   * Returns whether a text may have a JSON number that has an exponent, as in {@code [4.2e3]}, or
+   * to which {@link BigDecimal#toString} gives one, as in {@code [0.0000001]}.
+   */
+  static boolean mayHaveJsonExponent(String text) {
+    if (text.contains("0.000000")) {
+      return true;
+    }
+    for (int i = 1; i < text.length(); i++) {
+      if ((text.charAt(i) == 'e' || text.charAt(i) == 'E')
+          && Character.isDigit(text.charAt(i - 1))) {
+        int before = i - 1;
+        while (before > 0 && "0123456789.-".indexOf(text.charAt(before)) >= 0) {
+          before--;
+        }
+        if (":,[ \t\r\n".indexOf(text.charAt(before)) >= 0) {
+          return true;
+        }
+      }
+    }
+    return false;
   }
 
   /** Returns the plain form of a result of {@link #findNotPlain}. */

@@ -9,6 +9,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -99,17 +100,12 @@ final class Scrubber {
    * replaced.
    */
   String scrub(String value, FieldRole role) {
-    return JsonStrings.replace(
-        value, () -> role, (text, found) -> scrubText(text, found, /* bySpelling= */ false));
+    return replace(value, role, /* withNumbers= */ false, /* bySpelling= */ false);
   }
 
   /** Like {@link #scrub}, but it also replaces JSON numbers. */
   String scrubWithNumbers(String value, FieldRole role) {
-    return JsonStrings.replace(
-        value,
-        () -> role,
-        (text, found) -> scrubText(text, found, /* bySpelling= */ false),
-        /* withNumbers= */ true);
+    return replace(value, role, /* withNumbers= */ true, /* bySpelling= */ false);
   }
 
   /**
@@ -130,11 +126,20 @@ final class Scrubber {
    * Typed tables need that, because {@code Ann} and {@code ann} are different keys there.
    */
   String scrubBySpelling(String value, FieldRole role) {
+    return replace(value, role, /* withNumbers= */ true, /* bySpelling= */ true);
+  }
+
+  private String replace(String value, FieldRole role, boolean withNumbers, boolean bySpelling) {
+    // Without escapes, each string and number of a JSON document stands between characters that end
+    // a word. So one search of the whole text rules out a match, and saves parsing it. However,
+    // the parser rewrites a number with an exponent, such as 5.25200e1 to 52.5200.
+    if (DecodedText.isPlain(value)
+        && !(withNumbers && NumberNotation.mayHaveJsonExponent(value))
+        && find(value.toLowerCase(Locale.ROOT)).isEmpty()) {
+      return value;
+    }
     return JsonStrings.replace(
-        value,
-        () -> role,
-        (text, found) -> scrubText(text, found, /* bySpelling= */ true),
-        /* withNumbers= */ true);
+        value, () -> role, (text, found) -> scrubText(text, found, bySpelling), withNumbers);
   }
 
   private String scrubText(String original, Supplier<FieldRole> role, boolean bySpelling) {

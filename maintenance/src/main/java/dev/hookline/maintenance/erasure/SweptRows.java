@@ -54,13 +54,19 @@ record SweptRows(MergeTreeTable table, String partition, long firstBlock, Sql fi
    */
   static List<Column> textColumns(MergeTreeTable table) {
     return table.columns().stream()
-        .filter(column -> TEXT_TYPE.matcher(column.type()).matches())
-        .filter(column -> !IDENTITY_COLUMNS.contains(column.name()))
-        .filter(
-            column ->
-                ApplicationSchema.INSTALLED.stream()
-                    .noneMatch(schema -> schema.identityColumns().contains(column.name())))
+        .filter(column -> isText(column) && !isIdentity(column))
         .toList();
+  }
+
+  static boolean isText(Column column) {
+    return TEXT_TYPE.matcher(column.type()).matches();
+  }
+
+  static boolean isIdentity(Column column) {
+    return isText(column)
+        && (IDENTITY_COLUMNS.contains(column.name())
+            || ApplicationSchema.INSTALLED.stream()
+                .anyMatch(schema -> schema.identityColumns().contains(column.name())));
   }
 
   /**

@@ -10,8 +10,9 @@ import java.util.regex.Pattern;
  * The offsets in a text at which a login, a name or an address can start and end.
  *
  * <p>A word ends at a space, at punctuation, and where the script changes, as in {@code annさん}.
- * However, one of the {@link #JOINERS} between two letters does not end it, so {@code ann-marie} is
- * one word. In a script that is written without spaces, a word can end after any character.
+ * However, a {@linkplain #isJoiner joiner} between two letters does not end it, so {@code
+ * ann-marie} is one word. In a script that is written without spaces, a word can end after any
+ * character.
  */
 record WordBoundaries(BitSet starts, BitSet ends) {
 
@@ -30,11 +31,6 @@ record WordBoundaries(BitSet starts, BitSet ends) {
           UnicodeScript.KHMER,
           UnicodeScript.MYANMAR,
           UnicodeScript.TIBETAN);
-
-  /**
-   * The characters that join letters into one word, so that "ann" does not match in "ann-marie".
-   */
-  private static final String JOINERS = "-_.";
 
   /**
    * Matches what follows the login in the branch name of an edit in the web UI, such as {@code
@@ -61,10 +57,19 @@ record WordBoundaries(BitSet starts, BitSet ends) {
     BitSet starts = new BitSet();
     BitSet ends = new BitSet();
     for (int i = 0; i < text.length(); i++) {
-      if (isLetter(text, i) && !continues(text, i, -1)) {
+      if (!isLetter(text, i)) {
+        continue;
+      }
+      if (!continues(text, i, -1)) {
         starts.set(i);
       }
-      if (isLetter(text, i) && (!continues(text, i, 1) || hasProviderSuffix(text, i + 1))) {
+      // No word starts or ends within a run of ASCII letters and digits.
+      while (isAsciiLetter(text.charAt(i))
+          && i + 1 < text.length()
+          && isAsciiLetter(text.charAt(i + 1))) {
+        i++;
+      }
+      if (!continues(text, i, 1) || hasProviderSuffix(text, i + 1)) {
         ends.set(i + 1);
       }
     }
@@ -83,9 +88,16 @@ record WordBoundaries(BitSet starts, BitSet ends) {
    * Returns whether the word at {@code index} continues to the right (direction 1) or left (-1).
    */
   private static boolean continues(String text, int index, int direction) {
-    return isSameWord(text, index, index + direction)
-        || (isSameWord(text, index, index + 2 * direction)
-            && JOINERS.indexOf(text.charAt(index + direction)) >= 0);
+    int next = index + direction;
+    if (next < 0 || next >= text.length()) {
+      return false;
+    }
+    return isSameWord(text, index, isJoiner(text.charAt(next)) ? next + direction : next);
+  }
+
+  /** These characters join letters into one word, so that "ann" does not match in "ann-marie". */
+  private static boolean isJoiner(char c) {
+    return c == '-' || c == '_' || c == '.';
   }
 
   /**
@@ -93,7 +105,7 @@ record WordBoundaries(BitSet starts, BitSet ends) {
    * words by spaces.
    */
   static boolean isSameWord(String text, int index, int neighbour) {
-    if (!isLetter(text, index) || !isLetter(text, neighbour)) {
+    if (!isLetter(text, neighbour) || !isLetter(text, index)) {
       return false;
     }
     UnicodeScript script = scriptAt(text, index);
@@ -118,6 +130,8 @@ record WordBoundaries(BitSet starts, BitSet ends) {
   private static boolean isLetter(String text, int index) {
     if (index < 0 || index >= text.length()) {
       return false;
+    } else if (text.charAt(index) < 128) {
+      return isAsciiLetter(text.charAt(index));
     }
     int letter = codePointAt(text, index);
     int type = Character.getType(letter);
@@ -125,6 +139,10 @@ record WordBoundaries(BitSet starts, BitSet ends) {
         || type == Character.NON_SPACING_MARK
         || type == Character.ENCLOSING_MARK
         || type == Character.COMBINING_SPACING_MARK;
+  }
+
+  private static boolean isAsciiLetter(char c) {
+    return (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || (c >= 'A' && c <= 'Z');
   }
 
   private static int codePointAt(String text, int index) {

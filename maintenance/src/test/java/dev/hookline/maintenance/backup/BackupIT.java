@@ -106,7 +106,7 @@ class BackupIT {
         .isEqualTo("1");
     assertThat(run("SHOW CREATE no_notes")).doesNotContain("broken_parts");
     assertThat(backups.restore(incremental, step -> {}))
-        .isEqualTo(new RestoreResult(incremental, 0, List.of("my notes")));
+        .isEqualTo(new RestoreResult(incremental, 0, List.of("my notes"), List.of()));
     assertThat(backups.create(false).base()).isEqualTo(full.name());
   }
 

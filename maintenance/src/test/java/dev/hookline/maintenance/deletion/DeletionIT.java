@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hookline.audit.LossDetector;
 import dev.hookline.clients.changes.FeedPosition;
+import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.maintenance.Sweeper;
 import dev.hookline.maintenance.deletion.DeletionPreview.TableRows;
 import dev.hookline.maintenance.erasure.ErasureConfig;
@@ -267,6 +268,30 @@ class DeletionIT {
 
     assertThat(shop.run("SELECT event_id FROM v_events WHERE event_id LIKE 'a%'"))
         .containsExactly("a@occurrence-2");
+  }
+
+  @Test
+  void aSelectionByIdDoesNotReadTheHistory() {
+    shop.run(
+        """
+        INSERT INTO normalized_events (org, source, event_type, event_id, payload_time, event_time)
+        SELECT 'acme', 'custom-shop', 'seen', if(number = 9, '%s', toString(number)),
+            toDateTime('2022-01-01') + number AS time, time
+        FROM numbers(100000)"""
+            .formatted(RowIds.revision("a", 2, 7)));
+    Selection selection =
+        new Selection(
+            "acme",
+            Optional.empty(),
+            Optional.empty(),
+            List.of("acme:custom-shop:a"),
+            Optional.empty(),
+            Optional.empty());
+
+    Sql count =
+        Sql.of("SELECT count() FROM (${chosen}) SETTINGS max_rows_to_read = 30000")
+            .with("chosen", selection.chosen());
+    assertThat(database.writer().one(count, Long.class)).isEqualTo(2);
   }
 
   private static String withSharedId(String id) {

@@ -1,11 +1,13 @@
 package dev.hookline.maintenance.erasure;
 
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.hookline.maintenance.removal.Erasure;
 import dev.hookline.model.Mentions;
 import java.util.List;
+import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,6 +25,7 @@ class ScrubberTest {
           Stream.of(
                   "ann",
                   "ann müller",
+                  "ann lee",
                   "a.m+x@example.com",
                   "main",
                   "4477009",
@@ -56,6 +59,7 @@ class ScrubberTest {
         "{'cut off':'«ann»",
         "{'timezone':'Europe/Ann','user':{'timeZone':'Europe/Ann','displayName':'«Bo 1\ufe0f\u20e3»'}}",
         "{'authors':[{'name':'Mary Ann'},{'name':'Ann de Vries'},{'name':'J. D’Ann'},{'name':'«Ann» (ext)'}]}",
+        "{'form':'name=«Ann+Lee»'}",
         "payload=%7B%22name%22%3A%22«Ann+M%C3%BCller»%5Cn«ann»%22%7D",
       })
   void replacesWholeValuesAndMentionsAndNothingElse(String example) {
@@ -115,6 +119,64 @@ class ScrubberTest {
     assertThat(scrubber.scrubEvent("custom-shop", json.replace('\'', '"'), FieldRole.TEXT))
         .containsPattern(PLACEHOLDER)
         .doesNotContain("477009");
+  }
+
+  @Test
+  void findsANumberThatOnlyTheJsonParserConvertsToTheErasedString() {
+    Scrubber latitude = new Scrubber(key, List.of(key.erasureOf(new Term("52.5200", false, ""))));
+
+    assertThat(latitude.scrubWithNumbers("{\"lat\": 5.25200E1}", FieldRole.TEXT))
+        .containsPattern(PLACEHOLDER);
+    assertThat(latitude.scrubWithNumbers("[-525200e-4]", FieldRole.TEXT))
+        .containsPattern(PLACEHOLDER);
+    assertThat(scrubber.scrubWithNumbers("[0." + "0".repeat(993) + "4477009e1000]", FieldRole.TEXT))
+        .containsPattern(PLACEHOLDER);
+    Scrubber tiny = new Scrubber(key, List.of(key.erasureOf(new Term("1e-7", false, ""))));
+    assertThat(tiny.scrubWithNumbers("[0.0000001]", FieldRole.TEXT)).containsPattern(PLACEHOLDER);
+  }
+
+  /** A character outside ASCII makes the scrubber parse the document and decode each string. */
+  @Test
+  void aDocumentWithoutEscapesHasTheSameMatchesAsItsStrings() {
+    List<String> pieces =
+        List.of(
+            "ann",
+            "ANN",
+            "a.m+x@example.com",
+            "a=",
+            "+",
+            "Ann+M%C3%BCller",
+            "%61nn",
+            "\\u0061nn",
+            "\\n",
+            "Ann Mu\u0308ller",
+            "Ann+Lee",
+            "4477009",
+            ".0",
+            "e0",
+            "-patch-1",
+            "revert-1-",
+            ".png",
+            "@",
+            " ",
+            "-",
+            ".",
+            "x",
+            "[",
+            "]",
+            "\",\"",
+            "\",4477009,\"",
+            "\",-44.77009E5,\"",
+            "\",{\"@ann\":1},\"");
+    Random random = new Random(1);
+    for (int i = 0; i < 10_000; i++) {
+      String text =
+          random.ints(1 + i % 4, 0, pieces.size()).mapToObj(pieces::get).collect(joining());
+      String json = "[\"" + text + "\",\"?\"]";
+
+      assertThat(scrubber.scrubWithNumbers(json, FieldRole.TEXT).replace('?', 'é'))
+          .isEqualTo(scrubber.scrubWithNumbers(json.replace('?', 'é'), FieldRole.TEXT));
+    }
   }
 
   @Test

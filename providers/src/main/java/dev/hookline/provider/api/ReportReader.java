@@ -66,7 +66,8 @@ final class ReportReader {
         status.isEmpty() ? "success" : status,
         fields.time("at").orElse(event.receipt().receivedAt()),
         fields.string("version"),
-        fields.text("url"));
+        fields.text("url"),
+        fields.time("at").isPresent() ? Instant.EPOCH : event.receipt().receivedAt());
   }
 
   private static ModelObject incident(ParsedEvent event, Instant openedAt) {

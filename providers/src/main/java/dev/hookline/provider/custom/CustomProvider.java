@@ -305,6 +305,16 @@ public class CustomProvider implements Provider {
         description.retriesDiffer() && id.isComplete(headers, fields));
   }
 
+  @Override
+  public Optional<String> statedId(RequestHeaders headers, Fields fields) {
+    return readId(headers, fields);
+  }
+
+  @Override
+  public Optional<String> statedType(RequestHeaders headers, Fields fields) {
+    return type.read(headers, fields);
+  }
+
   private Optional<String> readAssignedId(Fields fields) {
     return assignedId
         .map(selector -> selector.value(fields).text())

@@ -97,7 +97,8 @@ final class FluxDeployments {
         "success",
         at,
         metadata.text("revision"),
-        "");
+        "",
+        /* assumedAt= */ Instant.EPOCH);
   }
 
   /**

@@ -79,6 +79,7 @@ final class GitObjects {
               /* created= */ false,
               /* deleted= */ false,
               /* forced= */ false,
+              /* unprotected= */ false,
               /* pusherId= */ "",
               /* pusherIsBot= */ false,
               /* commitCount= */ 0));

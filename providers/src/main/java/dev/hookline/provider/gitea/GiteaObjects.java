@@ -102,10 +102,10 @@ final class GiteaObjects {
 
   /**
    * Reads a release, and skips drafts. Unlike on GitHub, a draft has a publication time, so it must
-   * be recognised by its flag.
+   * be recognised by its flag. A deletion does not undo the publication, so it is skipped too.
    */
   private static List<ModelObject> readRelease(ParsedEvent event) {
-    if (event.fields().isTrue("release.draft")) {
+    if (event.fields().isTrue("release.draft") || event.action().equals("deleted")) {
       return List.of();
     }
     return GitHubObjects.read("release", event).stream()
@@ -114,12 +114,13 @@ final class GiteaObjects {
   }
 
   /**
-   * Replaces a release's publication time with the time of receipt if the {@code published} event
-   * arrived more than a minute later. This is needed because Gitea takes {@code published_at} from
-   * git if the tag already existed, so it can be days too early. Pre-releases are left unchanged.
+   * Replaces a release's publication time with the time of receipt if the event arrived more than a
+   * minute later. This is needed because Gitea takes {@code published_at} from git if the tag
+   * already existed, and reports a promotion as an edit that keeps it, so it can be days too early.
+   * Pre-releases are left unchanged.
    */
   private static Release correctPublication(ParsedEvent event, Release release) {
-    if (!event.action().equals("published") || release.isPrerelease()) {
+    if (release.isPrerelease()) {
       return release;
     }
     Instant receivedAt = event.receipt().receivedAt();
@@ -134,6 +135,7 @@ final class GiteaObjects {
         /* isPrerelease= */ false,
         release.createdAt(),
         isTooEarly ? receivedAt : release.publishedAt(),
-        release.url());
+        release.url(),
+        isTooEarly && !event.action().equals("published"));
   }
 }

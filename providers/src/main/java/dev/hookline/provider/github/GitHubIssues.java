@@ -4,6 +4,7 @@ import dev.hookline.model.Issue;
 import dev.hookline.model.IssueTransition;
 import dev.hookline.model.Mentions;
 import dev.hookline.model.ModelObject;
+import dev.hookline.model.PartChange;
 import dev.hookline.provider.ParsedEvent;
 import dev.hookline.provider.StateRank;
 import dev.hookline.provider.json.Fields;
@@ -22,7 +23,8 @@ import java.util.stream.Stream;
 final class GitHubIssues {
   static final List<String> PATHS =
       PathTree.paths(
-          """
+          GitHubPartChanges.PATHS
+              + """
     issue: id number title body state state_reason html_url created_at updated_at closed_at
     issue: type.name assignee.id milestone.due_on pull_request.url parent_issue_url
     issue: sub_issues_summary.total
@@ -97,7 +99,11 @@ final class GitHubIssues {
               issue,
               IssueTransition.closed(issue, fields.time("closed_at").orElse(updatedAt.get())));
       case "reopened" -> List.of(issue, IssueTransition.reopened(issue, updatedAt.get()));
-      default -> List.of(issue);
+      default ->
+          GitHubPartChanges.append(
+              List.of(issue),
+              event,
+              new PartChange.Target(issue.origin(), "issue", id, updatedAt.get()));
     };
   }
 

@@ -2,6 +2,7 @@ package dev.hookline.provider.github;
 
 import dev.hookline.model.Mentions;
 import dev.hookline.model.ModelObject;
+import dev.hookline.model.PartChange;
 import dev.hookline.model.Participants;
 import dev.hookline.model.PullRequest;
 import dev.hookline.model.PullRequestChange;
@@ -24,7 +25,8 @@ import java.util.Optional;
 final class GitHubPullRequests {
   static final List<String> PATHS =
       PathTree.paths(
-          """
+          GitHubPartChanges.PATHS
+              + """
     pull_request: id number title body state draft merged html_url merge_commit_sha
     pull_request: created_at updated_at merged_at closed_at additions deletions changed_files
     pull_request: head.ref head.sha head.repo.id base.ref base.sha
@@ -90,10 +92,15 @@ final class GitHubPullRequests {
             GitHubIssues.labels(fields),
             participants(fields));
     boolean hasTime = event.time().source() != EventTimeSource.RECEIVED;
-    return List.of(
-        pullRequest,
-        PullRequestChange.of(
-            pullRequest, hasTime ? event.time().payloadTime() : updatedAt.get(), event.action()));
+    return GitHubPartChanges.append(
+        List.of(
+            pullRequest,
+            PullRequestChange.of(
+                pullRequest,
+                hasTime ? event.time().payloadTime() : updatedAt.get(),
+                event.action())),
+        event,
+        new PartChange.Target(pullRequest.origin(), "pull_request", id, updatedAt.get()));
   }
 
   private static Participants participants(Fields fields) {

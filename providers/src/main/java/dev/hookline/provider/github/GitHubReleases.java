@@ -59,7 +59,8 @@ final class GitHubReleases {
             fields.isTrue("prerelease"),
             fields.time("created_at").orElse(publishedAt),
             isPromotion ? updatedAt : publishedAt,
-            fields.text("html_url")));
+            fields.text("html_url"),
+            /* isFirstEdit= */ false));
   }
 
   private static int sequence(String action) {

@@ -4,11 +4,13 @@ import dev.hookline.model.Issue;
 import dev.hookline.model.IssueTransition;
 import dev.hookline.model.Mentions;
 import dev.hookline.model.ModelObject;
+import dev.hookline.model.PartChange;
 import dev.hookline.provider.ParsedEvent;
 import dev.hookline.provider.StateRank;
 import dev.hookline.provider.json.Fields;
 import dev.hookline.provider.json.PathTree;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -103,12 +105,18 @@ final class GitLabIssues {
             /* parentKey= */ "",
             /* parentTitle= */ "",
             /* hierarchyLevel= */ null);
-    return switch (event.action()) {
+    List<ModelObject> objects = new ArrayList<>(List.of(issue));
+    switch (event.action()) {
       case "closed" ->
-          List.of(issue, IssueTransition.closed(issue, fields.time("closed_at").orElse(updatedAt)));
-      case "reopened" -> List.of(issue, IssueTransition.reopened(issue, updatedAt));
-      default -> List.of(issue);
-    };
+          objects.add(IssueTransition.closed(issue, fields.time("closed_at").orElse(updatedAt)));
+      case "reopened" -> objects.add(IssueTransition.reopened(issue, updatedAt));
+      default -> {}
+    }
+    if (!confidential) {
+      PartChange.Target target = new PartChange.Target(issue.origin(), "issue", id, updatedAt);
+      objects.addAll(GitLabPartChanges.read(event.fields(), target, issue.assigneeId()));
+    }
+    return objects;
   }
 
   static List<String> labels(Fields fields) {

@@ -2,6 +2,7 @@ package dev.hookline.provider.gitlab;
 
 import dev.hookline.model.Mentions;
 import dev.hookline.model.ModelObject;
+import dev.hookline.model.PartChange;
 import dev.hookline.model.Participants;
 import dev.hookline.model.PullRequest;
 import dev.hookline.model.PullRequestChange;
@@ -48,6 +49,10 @@ final class GitLabMergeRequests {
       objects.add(pullRequest);
     }
     objects.add(PullRequestChange.of(pullRequest, updatedAt.get(), event.action()));
+    PartChange.Target target =
+        new PartChange.Target(
+            pullRequest.origin(), "pull_request", pullRequest.id(), updatedAt.get());
+    objects.addAll(GitLabPartChanges.read(event.fields(), target, ""));
     return objects;
   }
 

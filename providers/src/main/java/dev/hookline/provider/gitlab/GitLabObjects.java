@@ -25,7 +25,9 @@ final class GitLabObjects {
    * issues have the same event type as other issues.
    */
   private static final Reader ISSUE =
-      new Reader(GitLabIssues.withLabels(tree(GitLabIssues.PATHS)), GitLabIssues::read);
+      new Reader(
+          GitLabPartChanges.withFields(GitLabIssues.withLabels(tree(GitLabIssues.PATHS))),
+          GitLabIssues::read);
 
   private static final Reader NOTE =
       new Reader(
@@ -43,7 +45,8 @@ final class GitLabObjects {
           entry(
               "merge_request",
               new Reader(
-                  GitLabIssues.withLabels(tree(GitLabMergeRequests.PATHS)),
+                  GitLabPartChanges.withFields(
+                      GitLabIssues.withLabels(tree(GitLabMergeRequests.PATHS))),
                   GitLabMergeRequests::read)),
           entry("note", NOTE),
           entry("deployment", new Reader(tree(GitLabDeployments.PATHS), GitLabDeployments::read)),

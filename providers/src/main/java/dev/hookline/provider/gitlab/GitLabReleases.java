@@ -34,6 +34,7 @@ final class GitLabReleases {
             /* isPrerelease= */ false,
             createdAt,
             releasedAt.get(),
-            fields.text("url")));
+            fields.text("url"),
+            /* isFirstEdit= */ false));
   }
 }

@@ -81,7 +81,13 @@ public final class FieldReader {
           Fields fields = new Fields();
           FieldReader reader = new FieldReader(json, parser, new HashMap<>());
           reader.readObject(paths.root(), fields);
-          return new ParsedBody(contentType, json, fields, reader.firstValues, reader.isDecodable);
+          return new ParsedBody(
+              contentType,
+              json,
+              fields,
+              reader.firstValues,
+              reader.isDecodable,
+              Text.isClean(json));
         });
   }
 

@@ -10,13 +10,15 @@ import java.util.Optional;
  * @param json the body itself, or the decoded {@code payload} field of a form
  * @param isDecodable false if a selected string has an encoded surrogate, on which {@link
  *     FieldReader#read} fails; {@code fields} then lacks only that string
+ * @param isClean whether {@code json} is {@linkplain Text#isClean stored unchanged}
  */
 public record ParsedBody(
     ContentType contentType,
     byte[] json,
     Fields fields,
     Map<String, Optional<String>> firstValues,
-    boolean isDecodable) {
+    boolean isDecodable,
+    boolean isClean) {
 
   /**
    * Returns the first value of a selected top-level field, or empty if it is not a string. If a

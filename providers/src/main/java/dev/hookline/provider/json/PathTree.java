@@ -88,14 +88,17 @@ public final class PathTree {
 
   /**
    * Selects an array of objects for reading, and returns this tree. The array may have any length,
-   * but only the first {@link Fields#MAX_ELEMENTS} elements that pass the filter are kept.
+   * but only the first {@link Fields#MAX_ELEMENTS} elements that pass the filter are kept. If the
+   * array is already selected, the paths add up, and an element must pass either filter.
    *
    * @param paths the paths to read, relative to each element
    */
   public PathTree withElements(String array, List<String> paths, Predicate<Fields> filter) {
     Node node = node(PayloadPath.parse("", array));
-    node.elements = of(paths);
-    node.filter = filter;
+    PathTree elements = node.elements == null ? new PathTree() : node.elements;
+    paths.forEach(path -> elements.node(PayloadPath.parse("", path)).selected = true);
+    node.elements = elements;
+    node.filter = node.filter.or(filter);
     return this;
   }
 

@@ -91,7 +91,9 @@ public final class PayloadTime {
    */
   public static Optional<Instant> parse(
       String text, Optional<Integer> fractionDigits, Optional<ZoneId> zone, Instant receivedAt) {
-    if (!NUMBER.matcher(text).matches()) {
+    if (Timestamps.isUtcSeconds(text)) {
+      return Timestamps.parse(text); // the usual format, which needs none of the patterns
+    } else if (!NUMBER.matcher(text).matches()) {
       return ofText(text, zone);
     }
     BigDecimal number = new BigDecimal(text).stripTrailingZeros();

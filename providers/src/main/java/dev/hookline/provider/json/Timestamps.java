@@ -126,7 +126,7 @@ public final class Timestamps {
     }
   }
 
-  private static boolean isUtcSeconds(String text) {
+  static boolean isUtcSeconds(String text) {
     boolean matches = text.length() == UTC_SECONDS.length();
     for (int i = 0; matches && i < text.length(); i++) {
       char c = text.charAt(i);

@@ -53,7 +53,7 @@ class ApiProviderTest {
     assertThat(report)
         .isEqualTo(
             new DeploymentReport(
-                report.origin(), "7", "orders", "", "", "production", "success", NOW, "", ""));
+                report.origin(), "7", "orders", "", "", "production", "success", NOW, "", "", NOW));
   }
 
   @Test
@@ -75,7 +75,8 @@ class ApiProviderTest {
                 "failure",
                 TEN,
                 "1.4",
-                "http://ci/7"));
+                "http://ci/7",
+                Instant.EPOCH));
   }
 
   @Test

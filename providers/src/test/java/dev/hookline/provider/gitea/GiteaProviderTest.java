@@ -106,8 +106,8 @@ class GiteaProviderTest {
     Release edited =
         read("release.published", Release.class, "\"published\"", "\"updated\"").get(0);
     assertThat(release.publishedAt()).isEqualTo(Bodies.RECEIVED);
-    assertThat(Long.compareUnsigned(release.origin().version(), edited.origin().version()))
-        .isPositive();
+    assertThat(release.isFirstEdit()).isFalse();
+    assertThat(edited.isFirstEdit()).as("it has a row of its own").isTrue();
     assertThat(
             read("release.published", Release.class, "10:30:18", "11:59:58").get(0).publishedAt())
         .isEqualTo("2026-03-02T11:59:58Z");

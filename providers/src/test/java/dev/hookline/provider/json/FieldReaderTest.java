@@ -37,6 +37,20 @@ class FieldReaderTest {
   }
 
   @Test
+  void secondSelectionOfAnArrayKeepsTheFirst() throws MalformedBodyException {
+    PathTree tree =
+        PathTree.of(List.of())
+            .withElements("users", List.of("login"), user -> true)
+            .withValues("users", "id");
+    byte[] body = "{\"users\":[{\"id\":1,\"login\":\"a\"},{\"login\":\"b\"}]}".getBytes(UTF_8);
+
+    Fields fields = FieldReader.read(ContentType.JSON, body, tree);
+
+    assertThat(fields.values("users", "login")).containsExactly("a", "b");
+    assertThat(fields.values("users", "id")).containsExactly("1");
+  }
+
+  @Test
   void keepsOnlyElementsThatPassTheFilter() throws MalformedBodyException {
     Fields fields =
         read(
@@ -146,12 +160,12 @@ class FieldReaderTest {
   @Test
   void rejectsAnOverlongNameWithoutAllocatingIt() {
     byte[] body = longString("x".repeat(JsonBody.MAX_NAME_LENGTH + 1));
+    // The first refusal also loads the parser's classes.
+    assertThatThrownBy(() -> read(body)).hasMessageContaining("ame length");
     ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
     long before = threads.getCurrentThreadAllocatedBytes();
 
-    assertThatThrownBy(() -> read(body))
-        .isInstanceOf(MalformedBodyException.class)
-        .hasMessageContaining("ame length");
+    assertThatThrownBy(() -> read(body)).isInstanceOf(MalformedBodyException.class);
     assertThat(threads.getCurrentThreadAllocatedBytes() - before).isLessThan(4 * 1024 * 1024);
   }
 

@@ -29,7 +29,7 @@ public record Aggregate(
     String name, TypedTable input, @Nullable Rollup rollup, @JsonInclude(NON_DEFAULT) int format)
     implements ComputedTable {
   /** Raising it gives each aggregate a new table, which {@code migrate} builds. */
-  static final int FORMAT = 2;
+  static final int FORMAT = 3;
 
   /**
    * Starts the names of all tables that belong to aggregates. The analyst cannot read {@code

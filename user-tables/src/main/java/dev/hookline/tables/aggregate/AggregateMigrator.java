@@ -8,6 +8,8 @@ import dev.hookline.clients.clickhouse.TableSync;
 import dev.hookline.config.Settings;
 import dev.hookline.tables.TableFolder;
 import dev.hookline.tables.TableMigration;
+import dev.hookline.tables.TableNote;
+import dev.hookline.tables.TableNote.Kind;
 import dev.hookline.tables.aggregate.AggregateCatalog.AggregateView;
 import dev.hookline.tables.typed.TypedTable;
 import dev.hookline.tables.typed.TypedTables;
@@ -18,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.StringJoiner;
 
 /**
@@ -39,6 +42,11 @@ final class AggregateMigrator {
 
   /** Other kinds, and the positions, have tables with the same prefix but without a hash. */
   private static final String OWN_TABLE = ".*_[0-9a-f]{12}(_.*)?";
+
+  private static final String VIEW_COMMENTS =
+      "SELECT name, comment AS text FROM system.tables WHERE database = currentDatabase() || '_own'";
+  private static final String STORED_TABLES =
+      "SELECT name, '' AS text FROM system.tables WHERE database = currentDatabase()";
 
   private final ClickHouseClient client;
   private final TableMigration migration;
@@ -170,31 +178,41 @@ final class AggregateMigrator {
     AggregateView view =
         new AggregateView(
             aggregate.name(), aggregate.rollup() != null, aggregate.storedName(), file);
-    Optional<AggregateView> old =
-        AggregateCatalog.views(client).stream()
+    Optional<String> old =
+        Optional.ofNullable(migration.readCatalog(VIEW_COMMENTS).get(view.name()))
             .filter(
-                found -> found.name().equals(view.name()) && found.isRollup() == view.isRollup())
-            .findAny();
-    if (old.isEmpty() && client.text("EXISTS " + qualified(view), "TSV").startsWith("1")) {
+                comment ->
+                    comment.startsWith(
+                        view.isRollup()
+                            ? AggregateCatalog.ROLLUP_COMMENT
+                            : TypedViewInstaller.CURRENT_COMMENT));
+    if (old.isEmpty() && migration.exists(qualified(view))) {
       throw HooklineException.error(
           qualified(view) + " exists, and is another table; rename the file");
     }
     AggregateSql sql = aggregate.sql(client.database());
     AggregateStore store = new AggregateStore(client, aggregate);
-    createTables(aggregate, sql);
-    if (old.equals(Optional.of(view)) && store.marker().isPresent()) {
+    boolean isNew = createTables(aggregate, sql);
+    if (!isNew && old.equals(Optional.of(view.comment())) && store.marker().isPresent()) {
       return;
     }
-    store.rebuild();
-    Optional<String> overflow = store.overflow();
-    if (overflow.isPresent()) {
-      throw HooklineException.error(overflow.get());
+    if (!migration.isDryRun()) {
+      store.rebuild();
+      Optional<String> overflow = store.overflow();
+      if (overflow.isPresent()) {
+        throw HooklineException.error(overflow.get());
+      }
     }
     migration.execute(
         TypedViewInstaller.CREATE_VIEW.formatted(
             qualified(view), TypedViews.GUARD + sql.view(), Literals.of(view.comment())));
-    migration.report((old.isEmpty() ? "created " : "rebuilt ") + qualified(view));
+    migration.report(
+        new TableNote(
+            old.isEmpty() ? Kind.CREATED : Kind.INFO,
+            view.name(),
+            (old.isEmpty() ? "created " : "rebuilt ") + qualified(view)));
     if (view.isRollup()
+        && !migration.isDryRun()
         && client.strings(Sql.of("SELECT org FROM " + qualified(view) + " LIMIT 1")).isEmpty()) {
       migration.report(
           "  %s: it has no row yet, because %s has none, or none that meets 'where'"
@@ -202,9 +220,10 @@ final class AggregateMigrator {
     }
   }
 
-  private void createTables(Aggregate aggregate, AggregateSql sql) {
+  /** Returns whether the stored table was missing. */
+  private boolean createTables(Aggregate aggregate, AggregateSql sql) {
     String name = aggregate.storedName();
-    List<String> existing = AggregateCatalog.tablesStartingWith(client, name);
+    Set<String> existing = migration.readCatalog(STORED_TABLES).keySet();
     if (sql instanceof RollupSql rollup
         && !existing.contains(name + AggregateCatalog.QUERY_SUFFIX)) {
       migration.execute(rollup.createQuery());
@@ -220,7 +239,9 @@ final class AggregateMigrator {
               sql.engine(),
               TableSync.settingsClause(client, SETTINGS),
               Literals.of(aggregate.toJson())));
+      migration.planColumns(client.database() + "." + name, columns.toString());
     }
+    return !existing.contains(name);
   }
 
   private String qualified(AggregateView view) {

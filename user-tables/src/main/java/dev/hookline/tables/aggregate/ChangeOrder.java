@@ -14,6 +14,9 @@ import dev.hookline.tables.typed.PreviousValues;
  * missing or an old value is redacted, several states look final. The later type then wins, and
  * within a type the state with the most final values.
  *
+ * <p>A change that is reported twice makes its state look final too. Among such states, one that is
+ * still final if each change counts once is therefore preferred.
+ *
  * <p>Any other event takes part only if its whole object is what an update has replaced. A
  * cancellation that resets a field would otherwise seem to precede the update of that field.
  */
@@ -31,11 +34,12 @@ final class ChangeOrder {
           + row_number() OVER (PARTITION BY ${tie} ORDER BY _may_be_last, ${type_position}, _is_likely_last, ${otherwise}) AS _own_order
       FROM (
           SELECT *, NOT (_is_update OR _is_creation OR _is_replaced) AS _is_unrelated,
-              _is_unrelated OR _is_final - _is_creation >= maxIf(_is_final, _is_update) OVER (PARTITION BY ${tie}) AS _may_be_last,
+              _is_unrelated OR _finality - _is_creation >= maxIf(_finality, _is_update) OVER (PARTITION BY ${tie}) AS _may_be_last,
               _is_unrelated OR _final_values - _is_creation >= maxIf(_final_values, _is_update) OVER (PARTITION BY ${tie}) AS _is_likely_last
           FROM (
-              SELECT * EXCEPT (_after, _before, _balance, _replaced), has(_replaced, cityHash64(_after[1], _rest)) AS _is_replaced,
-                  has(arrayFilter((value, n) -> n > 0, _balance.1, _balance.2) AS _final, _after[1]) AS _is_final,
+              SELECT * EXCEPT (_after, _before, _balance, _steps, _replaced), has(_replaced, cityHash64(_after[1], _rest)) AS _is_replaced,
+                  has(arrayFilter((value, n) -> n > 0, _balance.1, _balance.2) AS _final, _after[1])
+                      * (1 + (countEqual(_steps.2, _after[1]) > countEqual(_steps.1, _after[1]))) AS _finality,
                   length(arrayIntersect(_final, _after)) AS _final_values
               FROM (${balances})))""";
 
@@ -45,6 +49,8 @@ final class ChangeOrder {
           sumMapIf(arrayConcat(_after, _before), arrayConcat(
                   arrayWithConstant(length(_after), toInt32(1)), arrayWithConstant(length(_before), -toInt32(_is_update))),
               _is_small AND (_is_update OR _is_creation)) OVER (PARTITION BY ${tie}) AS _balance,
+          groupUniqArrayIf((_before[1] * _is_update, _after[1]), _is_small AND (_is_update OR _is_creation))
+              OVER (PARTITION BY ${tie}) AS _steps,
           groupArrayIf(cityHash64(_before[1], _rest), _is_small AND _is_update) OVER (PARTITION BY ${tie}) AS _replaced
       FROM (
           SELECT * EXCEPT (${fields}, ${changes}, _changed), _tie_size <= ${max_tie} AS _is_small,

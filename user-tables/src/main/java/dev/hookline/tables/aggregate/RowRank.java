@@ -139,7 +139,7 @@ final class RowRank {
   /** Returns the parts of the rank, the most important first. No two rows have the same rank. */
   List<String> parts() {
     List<String> parts = versionParts();
-    parts.addAll(List.of("_order", "_follows", "_own_order", id()));
+    parts.addAll(List.of("_order", "_place", "_own_order", id()));
     return parts;
   }
 
@@ -150,8 +150,8 @@ final class RowRank {
 
   /**
    * Returns the rank as one number: 46 bits for the epoch, 67 for the version, 122 for {@code
-   * _order}, 7 for {@code _follows}, and 14 for the rest. That is too long, so the rows that tie
-   * are numbered instead. The highest row thus gets the number of these rows, which can only grow.
+   * _order}, 10 for {@code _place}, and 11 for the rest. That is too long, so the rows that tie are
+   * numbered instead. The highest row thus gets the number of these rows, which can only grow.
    */
   String number() {
     List<String> parts = versionParts();
@@ -170,9 +170,9 @@ final class RowRank {
         });
     return number
         .add("bitShiftLeft(toUInt256(_order), 21)")
-        .add("_follows * 16384")
+        .add("_place * 2048")
         .add(
-            "row_number() OVER (PARTITION BY _order, _follows, %s ORDER BY _own_order, %s)"
+            "row_number() OVER (PARTITION BY _order, _place, %s ORDER BY _own_order, %s)"
                 .formatted(String.join(", ", key()), id()))
         .toString();
   }
@@ -271,7 +271,7 @@ final class RowRank {
     String tie = tie(isActionFirst ? "_clears, ${tie_time}" : "_time");
     String deletions = hasDeletionsWithoutVersion ? DELETIONS : "";
     return complete(
-        ties.map(query -> ResultOrder.of(table, rows, TIE_HASH + " IN (" + query + ")", tie))
+        ties.map(query -> ResultOrder.of(table, rows, TIE_HASH + " IN (" + query + ")", tie, id()))
             .orElseGet(() -> ResultOrder.withoutTies(rows))
             .with("selection", selection)
             .with("deletions", hasRestores ? DELETIONS_AND_RESTORES : deletions)

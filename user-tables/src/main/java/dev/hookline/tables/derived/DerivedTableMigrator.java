@@ -6,10 +6,13 @@ import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.ClickHouseException;
 import dev.hookline.clients.clickhouse.Literals;
+import dev.hookline.clients.clickhouse.QueryWords;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.clients.clickhouse.TableSync;
 import dev.hookline.config.Durations;
 import dev.hookline.contract.ContentHash;
+import dev.hookline.schema.Schema;
+import dev.hookline.schema.View;
 import dev.hookline.tables.TableFolder;
 import dev.hookline.tables.TableMigration;
 import dev.hookline.tables.aggregate.Aggregate;
@@ -21,8 +24,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -45,8 +48,7 @@ final class DerivedTableMigrator {
 
   DerivedTableMigrator(TableMigration migration) {
     // Any number that is computed from a column such as org has the type LowCardinality.
-    this.client =
-        migration.client().withSettings(Map.of("allow_suspicious_low_cardinality_types", "1"));
+    this.client = migration.client().plusSetting("allow_suspicious_low_cardinality_types", "1");
     this.database = client.database() + "_own";
     this.migration = migration;
   }
@@ -174,6 +176,10 @@ final class DerivedTableMigrator {
   private void install(String name, String definition, boolean replace) {
     String table = database + "." + name;
     String staging = database + "._new_" + name;
+    if (migration.isDryRun()) {
+      plan(table, definition, replace);
+      return;
+    }
     execute("CREATE DATABASE IF NOT EXISTS " + database);
     execute("CREATE MATERIALIZED VIEW " + staging + " " + definition);
     try {
@@ -185,6 +191,28 @@ final class DerivedTableMigrator {
     } finally {
       execute("DROP TABLE IF EXISTS " + staging + " SYNC");
     }
+  }
+
+  /** Has ClickHouse resolve the query, as creating the table would, but does not run it. */
+  private void plan(String table, String definition, boolean replace) {
+    String query =
+        definition.substring(
+            definition.indexOf(" AS (") + 4, definition.lastIndexOf(") COMMENT '") + 1);
+    Set<String> words = QueryWords.of(query, client);
+    if (Schema.all().stream()
+        .anyMatch(
+            schema ->
+                schema.tables().stream().anyMatch(words::contains)
+                    || schema.views().stream().map(View::name).anyMatch(words::contains))) {
+      migration.checkAgainstSchema(table, () -> columnsOf(query));
+    } else {
+      columnsOf(query);
+    }
+    require(
+        replace || !migration.exists(table),
+        table + " exists, and is another table; rename the file");
+    migration.execute("ALTER TABLE " + table + " MODIFY COMMENT ''"); // no longer the old table
+    migration.report((replace ? "replaced " : "created ") + table);
   }
 
   private boolean awaitRefresh(String view) {
@@ -200,7 +228,12 @@ final class DerivedTableMigrator {
   }
 
   private void execute(String statement) {
-    client.execute(Sql.of(statement));
+    if (migration.isDryRun()) {
+      migration.execute(statement);
+    } else {
+      migration.forgetCatalog();
+      client.execute(Sql.of(statement)); // never on the cluster
+    }
   }
 
   private static void require(boolean condition, String problem) {

@@ -22,7 +22,9 @@ final class ColumnMatcher {
   private ColumnMatcher() {}
 
   private static boolean isExtendedBy(TypedColumn old, TypedColumn next) {
-    return old.hasTypeOf(next) && next.paths().containsAll(old.paths());
+    return old.hasTypeOf(next)
+        && old.selected().equals(next.selected())
+        && next.paths().containsAll(old.paths());
   }
 
   /** Returns the old column by the new one, if it has one. No old column is used twice. */

@@ -2,7 +2,10 @@ package dev.hookline.tables.typed;
 
 import dev.hookline.clients.clickhouse.Literals;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -15,8 +18,11 @@ record ConfidentialFields(String source, String condition, List<String> paths) {
   private static final String HAS_SECURITY_LEVEL =
       "JSONLength(json, 'issue', 'fields', 'security') > 0";
 
+  private static final List<String> TEXTS = List.of("summary", "description", "labels");
+
   private static final String CHANGES_A_TEXT =
-      "arrayExists(item -> lower(JSONExtractString(item, 'field')) IN ('summary', 'description', 'labels'), JSONExtractArrayRaw(json, 'changelog', 'items'))";
+      "arrayExists(item -> lower(JSONExtractString(item, 'field')) IN %s, JSONExtractArrayRaw(json, 'changelog', 'items'))"
+          .formatted(Literals.of(TEXTS));
 
   private static final List<ConfidentialFields> ALL =
       List.of(
@@ -48,6 +54,9 @@ record ConfidentialFields(String source, String condition, List<String> paths) {
     return ALL.stream()
         .filter(fields -> table.sources().contains(fields.source))
         .filter(fields -> column.paths().stream().anyMatch(fields::overlaps))
+        .filter(
+            fields ->
+                !fields.isChangelog() || !selectsOnly(column, field -> !TEXTS.contains(field)))
         .map(
             fields ->
                 "(source = %s AND %s)".formatted(Literals.of(fields.source), fields.condition))
@@ -60,7 +69,23 @@ record ConfidentialFields(String source, String condition, List<String> paths) {
     // title.
     return ALL.stream()
         .anyMatch(
-            fields -> !fields.condition.contains(CHANGES_A_TEXT) && fields.areIn(table, column));
+            fields ->
+                (!fields.isChangelog() || selectsOnly(column, TEXTS::contains))
+                    && fields.areIn(table, column));
+  }
+
+  private boolean isChangelog() {
+    return condition.contains(CHANGES_A_TEXT);
+  }
+
+  /** Returns whether the column's {@code where} lists a changelog's fields, and only such ones. */
+  private static boolean selectsOnly(TypedColumn column, Predicate<String> isWanted) {
+    List<Map<String, List<String>>> where = column.selected().where();
+    return !where.isEmpty()
+        && where.stream().allMatch(values -> values.containsKey("field"))
+        && where.stream()
+            .flatMap(values -> values.get("field").stream())
+            .allMatch(field -> isWanted.test(field.toLowerCase(Locale.ROOT)));
   }
 
   /** Returns whether a column has the title that Jira copies from an issue's parent. */

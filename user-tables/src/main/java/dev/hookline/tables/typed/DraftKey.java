@@ -40,8 +40,9 @@ record DraftKey(List<SampledField> parts, Optional<SampledField> fallback, Strin
   }
 
   /** Takes the key that a built-in sender is known to have. */
-  static DraftKey of(PayloadSample sample, BuiltInObject object) {
-    return at(sample, object.key().stream().map(object::pathOf).toList());
+  static DraftKey of(PayloadSample sample, Model object) {
+    return at(
+        sample, object.key().stream().map(field -> object.pathsOf(field).getFirst()).toList());
   }
 
   /** Guesses the key of a custom source, and refuses one that the sample contradicts. */

@@ -143,8 +143,8 @@ public record DraftScope(
     return !CustomSources.isCustom(source);
   }
 
-  Optional<BuiltInObject> builtInObject() {
-    return BuiltInObject.find(source, types);
+  Optional<Model> builtInObject() {
+    return Models.find(source, types).filter(_ -> isBuiltIn());
   }
 
   /** Returns the entries of the file's {@code types}. */
@@ -159,11 +159,9 @@ public record DraftScope(
    * @param typesAfter returns the types that follow some deletions in the sample
    */
   String deletionsToYaml(List<String> idPath, UnaryOperator<List<String>> typesAfter) {
-    Optional<ShippedObject> shipped = ShippedObject.find(source, types);
-    Optional<List<String>> known =
-        builtInObject()
-            .map(BuiltInObject::deletedBy)
-            .or(() -> shipped.map(ShippedObject::deletedBy));
+    Optional<Model> model = Models.find(source, types);
+    Optional<Model> shipped = model.filter(_ -> !isBuiltIn());
+    Optional<List<String>> known = model.map(Model::deletedBy);
     List<String> deletions =
         orderedTypes().stream()
             .filter(
@@ -186,7 +184,7 @@ public record DraftScope(
               .formatted(YamlText.list(suspects));
     }
     List<String> named =
-        shipped.map(ShippedObject::restoredBy).orElse(EventTypeGrouper.restoresOf(deletions));
+        shipped.map(Model::restoredBy).orElse(EventTypeGrouper.restoresOf(deletions));
     List<String> seen =
         known.isPresent()
             ? List.of()

@@ -41,8 +41,7 @@ final class EventTypeGrouper {
   static Map<String, List<String>> group(
       String source, List<String> types, Function<List<String>, Map<String, ObjectShape>> shapes) {
     Map<String, List<String>> shipped = new LinkedHashMap<>();
-    ShippedObject.of(source).forEach((name, object) -> shipped.put(name, object.allTypes()));
-    BuiltInObject.of(source).forEach((name, object) -> shipped.put(name, object.eventTypes()));
+    Models.of(source).forEach(model -> shipped.put(model.object(), model.eventTypes()));
     Map<String, List<String>> objects = new LinkedHashMap<>(shipped);
     objects.values().removeIf(all -> Collections.disjoint(all, types));
     List<String> others = new ArrayList<>(types);
@@ -126,8 +125,7 @@ final class EventTypeGrouper {
 
   /** Returns whether these are all types of a shipped object. */
   static boolean isShipped(String source, List<String> types) {
-    return ShippedObject.of(source).values().stream()
-        .anyMatch(object -> object.allTypes().equals(types));
+    return Models.of(source).stream().anyMatch(object -> object.allTypes().equals(types));
   }
 
   /**
@@ -176,7 +174,7 @@ final class EventTypeGrouper {
             .orElseGet(() -> commonSubject(types));
     String subject = subjectOf(type);
     return isDeletion(type)
-        && !ShippedObject.isKeptBy(type)
+        && !Models.isKeptBy(type)
         && (subject.isEmpty()
             || subject.replace("_", "").matches(".*" + owner.replace("_", "") + "(e?s)?"));
   }
@@ -218,14 +216,14 @@ final class EventTypeGrouper {
    * exists. What is created or deleted, as in {@code order.note_created}, is an object of its own.
    */
   private static String guessObject(String type, List<String> subjects) {
-    String parent = type.replaceFirst("[./:]([a-z_]+|[A-Z_]+)$", "");
+    String parent = type.strip().replaceFirst("[./:]([a-z_]+|[A-Z_]+)$", "");
     boolean isOwnObject = endsWith(type, "created?") || isDeletion(type);
     String name = subjects.contains(parent) && !isOwnObject ? parent : withoutVerb(type);
     return name.isEmpty() ? "unnamed" : name;
   }
 
   static String withoutVerb(String type) {
-    return ACTION.matcher(type).replaceFirst("");
+    return ACTION.matcher(type.strip()).replaceFirst("");
   }
 
   private static int stage(String type) {
@@ -238,6 +236,6 @@ final class EventTypeGrouper {
   }
 
   private static boolean endsWith(String type, String verbs) {
-    return SampledField.toSnakeCase(type).matches("(.*_)?(" + verbs + ")(_v\\d+)?");
+    return SampledField.toSnakeCase(type.strip()).matches("(.*_)?(" + verbs + ")(_v\\d+)?");
   }
 }

@@ -9,10 +9,12 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The SQL that reads a typed column's value from the {@code payload} column. */
 final class PayloadSql {
@@ -64,10 +66,18 @@ final class PayloadSql {
    */
   static String valueOf(TypedTable table, TypedColumn column, String alias, StringJoiner with) {
     String value = sentValue(column, alias, with);
-    // An array keeps its length, so that it still pairs up with the others.
+    // With if(…, NULL, …), assumeNotNull would still find the value. An array keeps its length, so
+    // that it pairs up with the others.
     String masked =
-        column.array() ? "arrayMap(sent -> if(%s, NULL, sent), %s)" : "if(%s, NULL, %s)";
-    return ConfidentialFields.condition(table, column)
+        column.array()
+            ? "arrayMap(sent -> arrayFilter(kept -> NOT (%s), [sent])[1], %s)"
+            : "arrayFilter(kept -> NOT (%s), [%s])[1]";
+    Optional<String> ofOtherOrg =
+        Optional.of(column.selected().orgs())
+            .filter(orgs -> !orgs.isEmpty())
+            .map(orgs -> "org NOT IN " + Literals.of(orgs));
+    return Stream.concat(ConfidentialFields.condition(table, column).stream(), ofOtherOrg.stream())
+        .reduce((first, second) -> first + " OR " + second)
         .map(hidden -> masked.formatted(hidden, value))
         .orElse(value);
   }
@@ -106,11 +116,8 @@ final class PayloadSql {
     for (String path : column.paths()) {
       List<Step> steps = steps(path);
       int wildcard = stepsBeforeWildcard(path).size();
-      String array =
-          "arrayResize(%s, if(length(%1$s) > %d, 0, length(%1$s)))"
-              .formatted(elementsAt(path), MAX_ELEMENTS);
       pathsByArray
-          .computeIfAbsent(array, any -> new ArrayList<>())
+          .computeIfAbsent(selectedElements(column, path), any -> new ArrayList<>())
           .add(steps.subList(wildcard + 1, steps.size()));
     }
     List<String> arrays = new ArrayList<>();
@@ -120,8 +127,36 @@ final class PayloadSql {
         : "arrayFirst(a -> notEmpty(a), %s)".formatted(arrays);
   }
 
+  private static String selectedElements(TypedColumn column, String path) {
+    String array =
+        "arrayResize(%s, if(length(%1$s) > %d, 0, length(%1$s)))"
+            .formatted(elementsAt(path), MAX_ELEMENTS);
+    return column.selected().where().stream()
+        .map(PayloadSql::hasValues)
+        .reduce((first, second) -> first + " OR " + second)
+        .map(condition -> "arrayFilter(e -> %s, %s)".formatted(condition, array))
+        .orElse(array);
+  }
+
+  private static String hasValues(Map<String, List<String>> valuesByPath) {
+    StringJoiner all = new StringJoiner(" AND ", "(", ")");
+    valuesByPath.forEach(
+        (path, values) ->
+            all.add(
+                "has(arrayMap(w -> lower(w), %s), lower(ifNull(%s, 'null')))"
+                    .formatted(Literals.of(values), textAt("e", steps(path)))));
+    return all.toString();
+  }
+
   private static String elementsAt(String path) {
-    return "JSONExtractArrayRaw(%s)".formatted(arguments("json", stepsBeforeWildcard(path)));
+    List<Step> steps = stepsBeforeWildcard(path);
+    return hasCustomFields(path)
+        ? JiraCustomFields.elements(arguments("json", steps.subList(0, steps.size() - 1)))
+        : "JSONExtractArrayRaw(%s)".formatted(arguments("json", steps));
+  }
+
+  private static boolean hasCustomFields(String path) {
+    return steps(path).stream().anyMatch(step -> step.key().equals(JiraCustomFields.STEP));
   }
 
   private static List<Step> stepsBeforeWildcard(String path) {
@@ -188,9 +223,15 @@ final class PayloadSql {
    */
   static String hasPath(TypedColumn column) {
     Set<String> conditions = new LinkedHashSet<>();
+    if (!column.selected().completeIf().isEmpty()) {
+      conditions.add(rawAt(steps(column.selected().completeIf())) + " != ''");
+    }
     for (String path : column.paths()) {
       List<Step> steps = stepsBeforeWildcard(path);
-      conditions.add(rawAt(steps) + " != ''");
+      conditions.add(
+          hasCustomFields(path)
+              ? "notEmpty(%s)".formatted(selectedElements(column, path))
+              : rawAt(steps) + " != ''");
       for (int i = 1; i < steps.size(); i++) {
         String parent = rawAt(steps.subList(0, i));
         conditions.add(parent + " = 'null'");
@@ -257,6 +298,12 @@ final class PayloadSql {
       throw new SettingException(
           "path",
           "may have only one *; end the path before the second, and read that array as a String");
+    }
+    if (hasCustomFields(path)
+        && !withWildcards(path).matches("[^*]*\\bcustomfield_\\*\\.\\*(\\..*)?")) {
+      throw new SettingException(
+          "path",
+          "needs .* after customfield_*, which reads only arrays; or name the field's number");
     }
   }
 }

@@ -85,6 +85,15 @@ public record PreviousValues(
   private static final String ONLY_MEMBER =
       "arrayMap((p, v) -> (left(p, -8), v), arrayFilter((p, v) -> length(p) > 8 AND endsWith(p, %s), %s))";
 
+  /**
+   * The JSON of a paired value. A sender may quote a number or a boolean on one side only, so
+   * {@code "7.50"} becomes {@code 7.5}. The values of an object are hashed as they are, because
+   * they must match the hashes in the stored rows.
+   */
+  private static final String UNQUOTED =
+      """
+      replaceRegexpOne(JSONExtractRaw(json, %s), '^"(true|false|-?[0-9]+)(?:([.][0-9]*[1-9])0*|[.]0+)?"$', '\\\\1\\\\2')""";
+
   private static final String HASHED =
       "arrayMap((p, v) -> (p, %d, if(v IN ('null', '{}'), 0, toInt64(toUInt16(cityHash64(p, v))))), %s)";
 
@@ -194,8 +203,7 @@ public record PreviousValues(
           PayloadPath.parse("path", side.apply(path)).keys().stream()
               .map(Literals::of)
               .collect(Collectors.joining(", "));
-      leaves.add(
-          "(%s, JSONExtractRaw(json, %s))".formatted(STEP.formatted(Literals.of(path)), keys));
+      leaves.add("(%s, %s)".formatted(STEP.formatted(Literals.of(path)), UNQUOTED.formatted(keys)));
     }
     return leaves.toString();
   }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A column of a typed table. See {@link TypedTableFile.Column}. A definition that 0.4.0 stored has
@@ -18,6 +19,8 @@ import java.util.Objects;
  *     filled, so that it has no gap if the file gets it back
  * @param storedName the name in the stored table, such as {@code int64_cents}, which a rename does
  *     not change. A new type is a new stored column, so no stored value is ever converted
+ * @param selection null if the column reads everything, so that such definitions keep their
+ *     checksums
  */
 public record TypedColumn(
     String name,
@@ -28,7 +31,8 @@ public record TypedColumn(
     @JsonInclude(JsonInclude.Include.NON_EMPTY) String timeFormat,
     boolean keep,
     boolean removed,
-    String storedName) {
+    String storedName,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable ColumnSelection selection) {
 
   static final String UTC = "UTC";
 
@@ -41,6 +45,11 @@ public record TypedColumn(
     timeFormat = Objects.requireNonNullElse(timeFormat, "");
     String prefix = ((array ? "array " : "") + type + " ").toLowerCase(Locale.ROOT);
     storedName = Objects.requireNonNullElse(storedName, prefix.replaceAll("\\W+", "_") + name);
+    selection = ColumnSelection.ALL.equals(selection) ? null : selection;
+  }
+
+  ColumnSelection selected() {
+    return Objects.requireNonNullElse(selection, ColumnSelection.ALL);
   }
 
   /** Returns the type for a person to read, such as {@code Array(Int64)}. */
@@ -83,6 +92,7 @@ public record TypedColumn(
   boolean readsLike(TypedColumn other) {
     return hasTypeOf(other)
         && paths.equals(other.paths)
+        && selected().equals(other.selected())
         && timeZone.equals(other.timeZone)
         && timeFormat.equals(other.timeFormat);
   }
@@ -90,20 +100,39 @@ public record TypedColumn(
   /** Returns a column that reads the same paths without a conversion. */
   TypedColumn asText() {
     return new TypedColumn(
-        name, paths, "String", array, timeZone, timeFormat, keep, removed, storedName);
+        name, paths, "String", array, timeZone, timeFormat, keep, removed, storedName, selection);
   }
 
   TypedColumn asRemoved() {
     return new TypedColumn(
-        name, paths, type, array, timeZone, timeFormat, keep, /* removed= */ true, storedName);
+        name,
+        paths,
+        type,
+        array,
+        timeZone,
+        timeFormat,
+        keep,
+        /* removed= */ true,
+        storedName,
+        selection);
   }
 
   TypedColumn asKept() {
     return new TypedColumn(
-        name, paths, type, array, timeZone, timeFormat, /* keep= */ true, removed, storedName);
+        name,
+        paths,
+        type,
+        array,
+        timeZone,
+        timeFormat,
+        /* keep= */ true,
+        removed,
+        storedName,
+        selection);
   }
 
   TypedColumn storedAs(String newName) {
-    return new TypedColumn(name, paths, type, array, timeZone, timeFormat, keep, removed, newName);
+    return new TypedColumn(
+        name, paths, type, array, timeZone, timeFormat, keep, removed, newName, selection);
   }
 }

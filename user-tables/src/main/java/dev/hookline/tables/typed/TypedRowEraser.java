@@ -151,7 +151,8 @@ public final class TypedRowEraser {
             /* timeFormat= */ "",
             /* keep= */ false,
             /* removed= */ true,
-            name);
+            name,
+            /* selection= */ null);
     return table.columns().stream()
         .filter(column -> column.storedName().equals(name))
         .findAny()

@@ -6,8 +6,8 @@ import dev.hookline.clients.clickhouse.Literals;
 import dev.hookline.clients.clickhouse.Sql;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
@@ -77,22 +77,40 @@ final class TypedRowWriter {
   private static final String INSERT =
       """
       INSERT INTO ${table} (${row_key}, event_time, received_at, version, readable, ${columns})
-      SELECT * EXCEPT ('^sent_') ${unfit} FROM (
-          WITH ${texts}
-          SELECT ${event_key}, event_time, received_at, ${version}, ${readable}, ${values} FROM ${batch})""";
+      ${texts} SELECT ${event_key}, event_time, received_at, ${version}, ${readable}, ${values} FROM ${payloads}""";
+
+  /**
+   * The events of a batch, with {@code json} as a column. As an alias, its expression would be
+   * analysed again for each use, which takes longer than a small batch itself.
+   */
+  private static final String PAYLOADS =
+      """
+      (WITH ${json} SELECT org, source, event_type, action, payload_time, event_id, event_time, event_time_source,
+          received_at, batch_position, version, payload, json FROM ${batch})""";
+
+  /**
+   * The user accepts an unreadable time by removing its mark, so a new row must not bring it back.
+   */
+  private static final String IS_TIME_ACCEPTED =
+      """
+      (${event_key}) IN (
+          SELECT ${row_key} FROM ${table}
+          WHERE org = {org:String} AND _partition_id = {partition:String} AND payload_time = 0 AND ${range}
+              AND %s AND NOT has(splitByChar(' ', ifNull(unfit, '%s')), '%<s'))"""
+          .formatted(TypedTable.HAS_UNREADABLE_TIME, UNFIT_TIME);
 
   private static final String LOST_VALUES =
-      "WITH ${texts} SELECT sum(greatest(0, toInt64(${before}) - toInt64(${after}))) FROM ${batch}";
+      "${texts} SELECT sum(greatest(0, toInt64(${before}) - toInt64(${after}))) FROM ${payloads}";
 
   /** Of several rows with one version, FINAL shows the last. Hashes text, as a NULL has no hash. */
   private static final String WRONG_VALUES =
       """
-      WITH ${texts}
+      ${texts}
       SELECT count() AS rows, any(event_id) AS example
       FROM (
           SELECT sipHash128(${event_key}, received_at) AS row, event_id,
               sipHash64(toString(tuple(event_time, ${values}))) AS expected, [${clearable_values}] AS expected_texts
-          FROM ${batch}) AS events
+          FROM ${payloads}) AS events
       JOIN (
           SELECT sipHash128(${row_key}, received_at) AS row,
               argMax(sipHash64(toString(tuple(event_time, ${columns}))), (version, _block_number)) AS stored,
@@ -113,7 +131,7 @@ final class TypedRowWriter {
   private static final String HAS_STORED_KEY =
       """
       SELECT org FROM ${table} WHERE org = {org:String} AND ${listed} AND (${columns}) IN (
-          WITH ${texts} SELECT ${values} FROM ${batch} WHERE ${filter})
+          ${texts} SELECT ${values} FROM ${payloads} WHERE ${filter})
       LIMIT 1""";
 
   private static final String BATCH =
@@ -166,7 +184,7 @@ final class TypedRowWriter {
           SELECT org, _partition_id AS partition, min(received_at) AS earliest, max(received_at) AS latest,
               countIf(payload_expired OR erased) AS gone,
               sum(count()) OVER (PARTITION BY org, partition ORDER BY earliest) AS total
-          FROM ${events} AND _partition_id IN {partitions:Array(String)}
+          FROM ${events} AND _partition_id IN {partitions:Array(String)} AND ${condition}
           GROUP BY org, partition, toStartOfMinute(received_at))
       GROUP BY org, partition, intDiv(total - 1, {page_rows:UInt32}) ORDER BY last DESC""";
 
@@ -217,8 +235,13 @@ final class TypedRowWriter {
 
   /** Returns the pages of the events that exist now, the newest first. */
   List<Page> pages(Collection<String> partitions) {
+    return pages(partitions, Sql.of("true"));
+  }
+
+  /** Returns pages that cover the events that meet an SQL condition, and perhaps others. */
+  List<Page> pages(Collection<String> partitions, Sql condition) {
     return writer.list(
-        complete(Sql.of(PAGES))
+        complete(Sql.of(PAGES).with("condition", condition))
             .bind("partitions", List.copyOf(partitions))
             .bind("page_rows", PAGE_ROWS),
         Page.class);
@@ -265,34 +288,44 @@ final class TypedRowWriter {
 
   void insert(Batch batch) {
     StringJoiner names = new StringJoiner(", ");
-    StringJoiner texts = new StringJoiner(", ").add(PayloadSql.DEFINE_JSON);
+    StringJoiner texts = withClause();
     StringJoiner values = new StringJoiner(", ");
     StringJoiner unfit =
-        new StringJoiner(", ", ", arrayStringConcat([", "], ' ')").add(Literals.NULL_TEXT);
+        new StringJoiner(", ", "arrayStringConcat([", "], ' ')").add(Literals.NULL_TEXT);
+    Map<String, String> parentChecks = new LinkedHashMap<>();
     for (int i = 0; i < columns.size(); i++) {
       names.add(columns.get(i).storedName());
       values.add(PayloadSql.valueOf(table, columns.get(i), "text" + i, texts) + " AS value" + i);
-      unfit.add(unfitName(columns.get(i), i, values, texts));
+      String hasWrongParent =
+          parentChecks.computeIfAbsent(
+              PayloadSql.hasWrongParent(columns.get(i)), _ -> "parent" + parentChecks.size());
+      unfit.add(unfitName(columns.get(i), i, hasWrongParent, texts));
       if (columns.get(i).isRoundingDecimal()) {
-        unfit.add(roundedName(columns.get(i), i, values, texts));
+        unfit.add(roundedName(columns.get(i), i, texts));
       }
       if (table.state().partial()) {
         names.add(columns.get(i).presenceName());
-        values.add(PayloadSql.hasPath(columns.get(i)) + " AS present" + i);
+        values.add(PayloadSql.hasPath(columns.get(i)));
       }
     }
+    parentChecks.forEach((condition, alias) -> texts.add("(%s) AS %s".formatted(condition, alias)));
     table.previousValues().ifPresent(previous -> previous.addColumns(names, values, texts));
     laterColumns.forEach(names::add);
     laterColumns.forEach(values::add);
     if (laterColumns.contains("event_time_source")) {
-      unfit.add("if(%s, '%s', NULL)".formatted(TypedTable.HAS_UNREADABLE_TIME, UNFIT_TIME));
+      unfit.add(
+          "if(%s AND NOT (%s), '%s', NULL)"
+              .formatted(
+                  TypedTable.HAS_UNREADABLE_TIME,
+                  forBatch(IS_TIME_ACCEPTED, batch).text(),
+                  UNFIT_TIME));
     }
     if (hasUnfit) {
       names.add("unfit");
+      values.add(unfit.toString());
     }
     Sql insert =
         forBatch(INSERT, batch)
-            .with("unfit", hasUnfit ? unfit.toString() : "")
             .with("columns", names.toString())
             .with("readable", PayloadSql.isReadable(table.shownColumns()))
             .with("values", values.toString())
@@ -303,36 +336,37 @@ final class TypedRowWriter {
   /**
    * Returns SQL for the column's stored name if its type or path did not fit what was sent, and for
    * NULL otherwise. An empty string counts as no value.
-   *
-   * @param values gets what that SQL needs besides {@code value<i>}
    */
-  private String unfitName(TypedColumn column, int i, StringJoiner values, StringJoiner texts) {
-    List<String> conditions = new ArrayList<>();
-    if (!column.type().equals("String")) {
-      values.add(PayloadSql.valueOf(table, column.asText(), "raw" + i, texts) + " AS sent_" + i);
-      conditions.add(
-          column.array()
-              ? "arrayExists((v, t) -> isNull(v) AND ifNull(t, '') != '', value%d, sent_%<d)"
-                  .formatted(i)
-              : "isNull(value%d) AND ifNull(sent_%<d, '') != ''".formatted(i));
-    }
-    values.add(PayloadSql.hasWrongParent(column) + " AS sent_parent" + i);
-    conditions.add(
-        "%s(value%d) AND sent_parent%<d".formatted(column.array() ? "empty" : "isNull", i));
+  private String unfitName(TypedColumn column, int i, String hasWrongParent, StringJoiner texts) {
+    String condition = hasWrongParent;
     if (column.array()) {
-      values.add(PayloadSql.wrongElements(column) + " AS sent_elements" + i);
-      conditions.add(
-          "arrayExists((v, wrong) -> isNull(v) AND wrong, value%d, sent_elements%<d)".formatted(i));
+      condition =
+          "empty(value%d) AND %s OR arrayExists((v, wrong) -> isNull(v) AND wrong, value%1$d, %s)"
+              .formatted(i, hasWrongParent, PayloadSql.wrongElements(column));
     }
-    return "if(%s, '%s', NULL)".formatted(String.join(" OR ", conditions), column.storedName());
+    if (!column.type().equals("String")) {
+      String sent = PayloadSql.valueOf(table, column.asText(), "raw" + i, texts);
+      condition +=
+          column.array()
+              ? " OR arrayExists((v, t) -> isNull(v) AND ifNull(t, '') != '', value%d, %s)"
+                  .formatted(i, sent)
+              : " OR ifNull(%s, '') != ''".formatted(sent);
+    }
+    if (!column.array()) {
+      condition = "isNull(value%d) AND (%s)".formatted(i, condition);
+    }
+    return "if(%s, '%s', NULL)".formatted(condition, column.storedName());
   }
 
   /** Like {@link #unfitName}, for a value that an exact decimal would not have. */
-  private String roundedName(TypedColumn column, int i, StringJoiner values, StringJoiner texts) {
-    values.add(
-        PayloadSql.valueOf(table, column.asNew(), "exact" + i, texts) + " AS sent_exact" + i);
-    return "if(toString(tuple(value%d)) != toString(tuple(sent_exact%<d)), '%s', NULL)"
-        .formatted(i, ROUNDED + column.storedName());
+  private String roundedName(TypedColumn column, int i, StringJoiner texts) {
+    String exact = PayloadSql.valueOf(table, column.asNew(), "exact" + i, texts);
+    return "if(toString(tuple(value%d)) != toString(tuple(%s)), '%s', NULL)"
+        .formatted(i, exact, ROUNDED + column.storedName());
+  }
+
+  private static StringJoiner withClause() {
+    return new StringJoiner(", ", "WITH ", "").setEmptyValue("");
   }
 
   /**
@@ -341,7 +375,7 @@ final class TypedRowWriter {
    */
   WrongValues findWrongValues(Page page, Batch batch) {
     StringJoiner names = new StringJoiner(", ");
-    StringJoiner texts = new StringJoiner(", ").add(PayloadSql.DEFINE_JSON);
+    StringJoiner texts = withClause();
     StringJoiner values = new StringJoiner(", ");
     names.add("0");
     values.add("0");
@@ -386,7 +420,7 @@ final class TypedRowWriter {
 
   /** Reads all payloads, and counts the values that one column finds and its successor does not. */
   long countLostValues(TypedColumn before, TypedColumn after) {
-    StringJoiner texts = new StringJoiner(", ").add(PayloadSql.DEFINE_JSON);
+    StringJoiner texts = withClause();
     String oldCount = before.valueCount(PayloadSql.valueOf(table, before, "old_text", texts));
     String newCount = after.valueCount(PayloadSql.valueOf(table, after, "new_text", texts));
     long lost = 0;
@@ -411,7 +445,7 @@ final class TypedRowWriter {
    */
   boolean hasStoredKey(Batch batch, String filter, String listed) {
     StringJoiner names = new StringJoiner(", ");
-    StringJoiner texts = new StringJoiner(", ").add(PayloadSql.DEFINE_JSON);
+    StringJoiner texts = withClause();
     StringJoiner values = new StringJoiner(", ");
     for (String name : table.state().key()) {
       TypedColumn column = table.shownColumn(name);
@@ -435,6 +469,8 @@ final class TypedRowWriter {
   private Sql forBatch(String statement, Batch batch) {
     return complete(
             Sql.of(statement)
+                .with("payloads", PAYLOADS)
+                .with("json", PayloadSql.DEFINE_JSON)
                 .with("batch", BATCH)
                 .with("condition", batch.condition())
                 .with("range", IN_RANGE))

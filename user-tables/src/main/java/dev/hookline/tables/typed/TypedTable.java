@@ -43,7 +43,7 @@ public record TypedTable(
    * Null parents clear values, times may be compact, confidential issues have no texts, and a
    * rounded decimal is marked.
    */
-  static final int CURRENT_RULES = 4;
+  static final int CURRENT_RULES = 5;
 
   /** The end of the name of the view with the current state. */
   public static final String CURRENT = "_current";

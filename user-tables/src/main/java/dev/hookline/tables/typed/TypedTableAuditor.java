@@ -101,8 +101,8 @@ public final class TypedTableAuditor {
   }
 
   private TableComparison findWrongValues(Consumer<Batch> withWrongValues) {
-    return Parallel.map(rows.pages(partitions()), page -> findWrongValues(page, withWrongValues))
-        .stream()
+    List<Page> pages = rows.pages(partitions(), scope.events().orElse(Sql.of("true")));
+    return Parallel.map(pages, page -> findWrongValues(page, withWrongValues)).stream()
         .reduce(TableComparison.NONE, TableComparison::plus);
   }
 

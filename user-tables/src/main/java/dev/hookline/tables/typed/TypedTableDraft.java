@@ -16,8 +16,8 @@ import java.util.StringJoiner;
 import java.util.regex.Pattern;
 
 /**
- * Drafts a {@link TypedTableFile} from a {@link BuiltInObject}, or else from the latest payloads.
- * The draft has their keys, but no value.
+ * Drafts a {@link TypedTableFile} from a {@link Model}, or else from the latest payloads. The draft
+ * has their keys, but no value.
  */
 public final class TypedTableDraft {
 
@@ -26,7 +26,9 @@ public final class TypedTableDraft {
   private static final int MAX_LISTED_FIELDS = 200;
 
   private static final String HEADER =
-      """
+      TypedTableFile.SCHEMA_LINE
+          + "\n"
+          + """
       # A draft %s. See docs/read/typed-tables.md.
       # Every analyst reads these columns. An erasure sets a String to NULL, or with 'keep: true' replaces only the name.""";
 
@@ -80,8 +82,7 @@ public final class TypedTableDraft {
    */
   public static String of(
       ClickHouseClient auditor, DraftScope scope, List<SourceDescription> descriptions) {
-    Optional<BuiltInObject> known =
-        scope.builtInObject().filter(object -> !object.columns().isEmpty());
+    Optional<Model> known = scope.builtInObject().filter(object -> !object.columns().isEmpty());
     if (known.isPresent()) {
       return yaml(scope, known.get());
     }
@@ -169,39 +170,46 @@ public final class TypedTableDraft {
     return field.keys.size() > 1 && !field.path.startsWith(key.object());
   }
 
-  private static String yaml(DraftScope scope, BuiltInObject object) {
+  /** Returns the file that a model stands for. */
+  public static String of(Model model) {
+    return yaml(
+        new DraftScope(
+            model.source(),
+            model.eventTypes(),
+            /* isOneObject= */ true,
+            /* isExport= */ false,
+            List.of()),
+        model);
+  }
+
+  private static String yaml(DraftScope scope, Model object) {
     StringJoiner lines = new StringJoiner("\n");
     lines.add(HEADER.formatted("with the main fields of this object")).add(scope.toYaml());
-    lines.add(
-        stateRule(
-            object.key().stream().map(BuiltInObject::nameOf).toList(),
-            BuiltInObject.nameOf(object.version())));
-    lines.add(scope.deletionsToYaml(List.of(object.path(), "id"), _ -> List.of()));
+    if (!object.key().isEmpty()) {
+      lines.add(stateRule(object.keyColumns(), Model.nameOf(object.version())));
+      lines.add(scope.deletionsToYaml(List.of(object.path(), "id"), _ -> List.of()));
+    }
     if (object.partial()) {
       lines.add(PARTIAL);
     }
     lines.add("columns:");
     object
-        .columns()
+        .fileColumns()
         .forEach(
-            (type, fields) ->
-                fields.forEach(
-                    field ->
-                        lines.add(
-                            "  "
-                                + column(
-                                    BuiltInObject.nameOf(field),
-                                    object.pathOf(field),
-                                    type,
-                                    type.equals("String")))));
+            (name, column) ->
+                lines.add(
+                    "  "
+                        + column(
+                            name,
+                            column.path(),
+                            column.type(),
+                            (column.keep() ? KEEP : "") + column.selection().toYaml())));
     if (!object.personal().isEmpty()) {
       lines.add("\n  # " + Omission.PERSONAL.heading);
     }
     for (String field : object.personal()) {
       lines.add(
-          "  # "
-              + column(
-                  BuiltInObject.nameOf(field), object.pathOf(field), "String", /* keep= */ false));
+          "  # " + column(Model.nameOf(field), object.pathsOf(field), "String", /* options= */ ""));
     }
     return lines.toString();
   }
@@ -324,8 +332,9 @@ public final class TypedTableDraft {
     return COLUMN.formatted(nameOf(field), path, YamlText.quote(type), options) + comment;
   }
 
-  private static String column(String name, String path, String type, boolean keep) {
-    return COLUMN.formatted(name, YamlText.quote(path), YamlText.quote(type), keep ? KEEP : "");
+  private static String column(String name, List<String> paths, String type, String options) {
+    String path = paths.size() == 1 ? YamlText.quote(paths.getFirst()) : YamlText.list(paths);
+    return COLUMN.formatted(name, path, YamlText.quote(type), options);
   }
 
   private String nameOf(SampledField field) {

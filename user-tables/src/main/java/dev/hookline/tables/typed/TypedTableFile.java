@@ -2,6 +2,8 @@ package dev.hookline.tables.typed;
 
 import dev.hookline.config.Setting;
 import dev.hookline.config.SettingException;
+import dev.hookline.contract.EventIdentity;
+import dev.hookline.provider.json.PayloadPath;
 import dev.hookline.provider.json.TimeFormat;
 import java.time.ZoneId;
 import java.util.Collections;
@@ -14,6 +16,8 @@ import java.util.stream.Stream;
 /**
  * The file {@code conf/tables/NAME.yaml}, as docs/read/typed-tables.md describes it.
  *
+ * @param model the name of a {@link Model}, which has the default of every other setting. The
+ *     file's columns are added to its own
  * @param source as in {@code v_events}, such as {@code custom-stripe}
  * @param types the event types that get a row, each with an optional action, in the order in which
  *     they happen; empty for all
@@ -26,15 +30,19 @@ import java.util.stream.Stream;
  * @param columns by name, in the file's order
  */
 public record TypedTableFile(
-    @Setting(example = "custom-stripe", bracketsOptional = true, min = "1") List<String> source,
-    @Setting(bracketsOptional = true) List<String> types,
+    @Setting(example = "github.workflow_job") Optional<String> model,
+    @Setting(example = "custom-stripe", bracketsOptional = true) List<String> source,
+    @Setting(bracketsOptional = true, keepsSpaces = true) List<String> types,
     @Setting(bracketsOptional = true) List<String> key,
-    @Setting(bracketsOptional = true) List<String> deletedBy,
-    @Setting(bracketsOptional = true) List<String> restoredBy,
-    @Setting(bracketsOptional = true) List<String> ignoredTypes,
+    @Setting(bracketsOptional = true, keepsSpaces = true) List<String> deletedBy,
+    @Setting(bracketsOptional = true, keepsSpaces = true) List<String> restoredBy,
+    @Setting(bracketsOptional = true, keepsSpaces = true) List<String> ignoredTypes,
     Optional<String> version,
     @Setting("false") boolean partial,
-    @Setting(min = "1", max = "100") Map<String, Column> columns) {
+    @Setting(max = "100") Map<String, Column> columns) {
+
+  /** The first line of each file that Hookline writes. It leads an editor to conf/schemas. */
+  public static final String SCHEMA_LINE = "# yaml-language-server: $schema=../schemas/table.json";
 
   /** The columns that every typed table has. */
   public static final List<String> EVENT_COLUMNS =
@@ -54,6 +62,11 @@ public record TypedTableFile(
    * @param keep whether a text stays when an erasure removes its payload
    * @param timeZone of times without an offset; by default UTC
    * @param timeFormat a further format of times; see {@link TimeFormat}
+   * @param where keeps an array's elements that match one of these entries. An entry has the
+   *     allowed values, in any letter case, by their paths within the element
+   * @param orgs the organisations whose events have a value; empty for all
+   * @param completeIf the path of a field that only a whole object has. If a partial table's event
+   *     has that field but lacks the column's, the column is cleared
    */
   public record Column(
       @Setting(example = "data.object.amount_paid", bracketsOptional = true, min = "1", max = "10")
@@ -61,7 +74,10 @@ public record TypedTableFile(
       @Setting(example = "Int64") String type,
       @Setting("false") boolean keep,
       Optional<String> timeZone,
-      Optional<String> timeFormat) {
+      Optional<String> timeFormat,
+      @Setting(max = "10") List<Map<String, List<String>>> where,
+      @Setting(bracketsOptional = true) List<String> orgs,
+      Optional<String> completeIf) {
 
     /** Validates the paths, the type, and the zone and format of times. */
     public Column {
@@ -70,6 +86,22 @@ public record TypedTableFile(
           path.stream().map(PayloadSql::isArray).distinct().count() == 1,
           "path",
           "has paths with and without *; give each a *, or make two columns");
+      require(
+          where.isEmpty() || PayloadSql.isArray(path.get(0)),
+          "where",
+          "selects elements of an array; give the path a *, or remove this");
+      for (Map<String, List<String>> entry : where) {
+        require(
+            !entry.isEmpty() && !entry.containsValue(List.of()),
+            "where",
+            "needs paths with their values, such as [{field: [status, priority]}]");
+        entry.keySet().forEach(key -> requireOneValue("where", key));
+      }
+      completeIf.ifPresent(key -> requireOneValue("completeIf", key));
+      require(
+          orgs.stream().allMatch(EventIdentity::isOrg),
+          "orgs",
+          "must list organisations as v_events shows them, such as my-company; got " + orgs);
       type = ColumnTypes.normalize(type);
       require(
           timeZone.isEmpty() || type.startsWith("Date"),
@@ -86,13 +118,50 @@ public record TypedTableFile(
           "needs the type Date, DateTime or DateTime64; change the type, or remove this");
     }
 
+    private static void requireOneValue(String setting, String path) {
+      require(
+          PayloadPath.parse(setting, path).steps().stream().noneMatch(PayloadPath.Step::isWildcard),
+          setting,
+          "needs a path without *; got " + path);
+    }
+
+    ColumnSelection selection() {
+      return new ColumnSelection(where, orgs, completeIf.orElse(""));
+    }
+
     private boolean isArray() {
       return PayloadSql.isArray(path.get(0));
     }
   }
 
-  /** Validates the sources, the names of the columns, and the keys that refer to them. */
+  /** Expands the model, and validates the sources, the columns, and the keys that refer to them. */
   public TypedTableFile {
+    if (model.isPresent()) {
+      String name = model.get();
+      Model base =
+          Models.named(name)
+              .orElseThrow(() -> new SettingException("model", Models.describeUnknown(name)));
+      source = source.isEmpty() ? List.of(base.source()) : source;
+      types = orElse(types, base.types(), ignoredTypes);
+      key = key.isEmpty() ? base.keyColumns() : key;
+      deletedBy = orElse(deletedBy, base.deletedBy(), ignoredTypes);
+      restoredBy = orElse(restoredBy, base.restoredBy(), ignoredTypes);
+      version =
+          version.or(
+              () -> Optional.of(Model.nameOf(base.version())).filter(column -> !column.isEmpty()));
+      partial |= base.partial();
+      Map<String, Column> all = base.fileColumns();
+      all.putAll(columns);
+      columns = all;
+    }
+    require(
+        !source.isEmpty(),
+        "source",
+        "is required, such as custom-stripe, unless the file names a 'model'");
+    require(
+        !columns.isEmpty() && columns.size() <= 100,
+        "columns",
+        "must have 1 to 100 entries, with those of the model; got " + columns.size());
     require(
         source.stream().allMatch(name -> name.matches("[a-z][a-z0-9-]*")),
         "source",
@@ -104,8 +173,12 @@ public record TypedTableFile(
           "the name must match %s, and every table has %s already; choose another name"
               .formatted(COLUMN_NAME, String.join(", ", EVENT_COLUMNS)));
     }
-    key.forEach(name -> requireScalar(columns, "key", name));
-    version.ifPresent(name -> requireScalar(columns, "version", name));
+    for (String name : key) {
+      requireScalar(columns, "key", name);
+    }
+    if (version.isPresent()) {
+      requireScalar(columns, "version", version.get());
+    }
     String needsKey = "needs 'key', the columns that identify an object; set that, or remove this";
     require(!key.isEmpty() || deletedBy.isEmpty(), "deletedBy", needsKey);
     require(!key.isEmpty() || version.isEmpty(), "version", needsKey);
@@ -183,8 +256,13 @@ public record TypedTableFile(
             column.timeFormat().orElse(""),
             column.keep() || key.contains(name) || version.equals(Optional.of(name)),
             /* removed= */ false,
-            /* storedName= */ null)
+            /* storedName= */ null,
+            column.selection())
         .asNew();
+  }
+
+  private static List<String> orElse(List<String> own, List<String> ofModel, List<String> ignored) {
+    return own.isEmpty() ? ofModel.stream().filter(type -> !ignored.contains(type)).toList() : own;
   }
 
   private static void requireScalar(Map<String, Column> columns, String setting, String name) {

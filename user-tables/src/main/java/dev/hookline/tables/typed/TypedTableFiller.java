@@ -114,6 +114,11 @@ public final class TypedTableFiller {
    * @return whether it took a turn, so that the table may have rows that the position lacks
    */
   public boolean fill(FeedPosition now, Duration time) {
+    return fill(now, time, time);
+  }
+
+  /** Like {@link #fill(FeedPosition, Duration)}, with another time while new events are queued. */
+  boolean fill(FeedPosition now, Duration time, Duration newEventsTime) {
     followParts(now);
     queueNewEvents(now);
     if (!isComparing() && hasElapsed(COMPARISON_INTERVAL, comparedNanos) && losses.isEmpty()) {
@@ -125,7 +130,7 @@ public final class TypedTableFiller {
       recountLosses();
     }
     boolean hasWork = !backlogs.isEmpty();
-    long deadline = System.nanoTime() + time.toNanos();
+    long start = System.nanoTime();
     while (!backlogs.isEmpty()) {
       String org = backlogs.keySet().iterator().next();
       Backlog backlog = backlog(org);
@@ -134,7 +139,8 @@ public final class TypedTableFiller {
       if (!backlog.isEmpty()) {
         backlogs.put(org, backlog);
       }
-      if (System.nanoTime() - deadline >= 0) {
+      boolean hasNewEvents = backlogs.keySet().stream().anyMatch(this::hasQueuedNewEvents);
+      if (hasElapsed(hasNewEvents ? newEventsTime : time, start)) {
         break;
       }
     }

@@ -4,9 +4,10 @@ import dev.hookline.clients.Numbers;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.tables.MissingValues;
-import java.util.ArrayList;
+import dev.hookline.tables.TableNote.Kind;
 import java.util.List;
 import java.util.StringJoiner;
+import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 
 /** Finds what a filled table lacks, which usually means that its file has a mistake. */
@@ -22,14 +23,14 @@ final class TypedTableGaps {
 
   private TypedTableGaps() {}
 
-  /** Returns a sentence for each gap. */
-  static List<String> describe(ClickHouseClient client, TypedTable table) {
+  /** Reports a sentence for each gap. */
+  static void describe(ClickHouseClient client, TypedTable table, BiConsumer<Kind, String> gaps) {
     List<TypedColumn> columns = table.shownColumns();
     Counts counts = client.one(counts(table), Counts.class);
-    List<String> gaps = new ArrayList<>();
     for (String source : table.sources()) {
       if (!counts.sources().contains(source)) {
-        gaps.add(
+        gaps.accept(
+            Kind.NO_EVENTS,
             "it has no row of %s yet, because v_events has no such event%s"
                 .formatted(source, table.types().isEmpty() ? "" : " with a type in 'types'"));
       }
@@ -40,29 +41,32 @@ final class TypedTableGaps {
             .mapToObj(i -> columns.get(i).name())
             .toList();
     if (!empty.isEmpty()) {
-      gaps.add(
+      gaps.accept(
+          Kind.INFO,
           "no value in any row yet; if you expect one, check the path and the type: "
               + String.join(", ", empty));
     }
     MissingValues missing = new MissingValueTracker(client, table).readAll();
     if (!missing.unfitColumns().isEmpty()) {
-      gaps.add(
+      gaps.accept(
+          Kind.INFO,
           "NULL where a value does not fit the type: " + String.join(", ", missing.unfitColumns()));
     }
     if (!missing.roundedColumns().isEmpty()) {
-      gaps.add(
+      gaps.accept(
+          Kind.INFO,
           "rounded where a value has more decimal places than the type: "
               + String.join(", ", missing.roundedColumns()));
     }
     if (counts.rowsWithKey() < counts.rows()) {
-      gaps.add(
+      gaps.accept(
+          Kind.INFO,
           "%s%s leaves out %s without a key"
               .formatted(
                   table.name(),
                   TypedTable.CURRENT,
                   Numbers.count(counts.rows() - counts.rowsWithKey(), "row")));
     }
-    return gaps;
   }
 
   private static Sql counts(TypedTable table) {

@@ -9,12 +9,14 @@ import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.clients.clickhouse.TableSync;
 import dev.hookline.tables.TableFolder;
 import dev.hookline.tables.TableMigration;
+import dev.hookline.tables.TableNote;
+import dev.hookline.tables.TableNote.Kind;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.StringJoiner;
+import java.util.function.BiConsumer;
 
 /**
  * Makes a typed table and its view match their file. A typed table can be the only copy of its
@@ -24,15 +26,19 @@ public final class TypedTableMigrator {
   private static final Duration FILL_TIME = Duration.ofSeconds(30);
   private static final Duration PAGE_TIMEOUT = Duration.ofMinutes(5);
 
+  private static final String EVENT_COLUMNS =
+      """
+      org LowCardinality(String), event_type LowCardinality(String), payload_time DateTime64(3, 'UTC'), event_id String,
+      other_source LowCardinality(String),
+      event_time DateTime64(3, 'UTC'), received_at DateTime64(3, 'UTC'), batch_position UInt16, action LowCardinality(String),
+      event_time_source LowCardinality(String), version UInt128, readable Bool, unfit Nullable(String),
+      erased_hashes Map(String, Array(Nullable(String)))""";
+
   /** The partitions are those of normalized_events, and the key has the same columns. */
   private static final String CREATE_TABLE =
       """
       CREATE TABLE IF NOT EXISTS %s (
-          org LowCardinality(String), event_type LowCardinality(String), payload_time DateTime64(3, 'UTC'), event_id String,
-          other_source LowCardinality(String),
-          event_time DateTime64(3, 'UTC'), received_at DateTime64(3, 'UTC'), batch_position UInt16, action LowCardinality(String),
-          event_time_source LowCardinality(String), version UInt128, readable Bool, unfit Nullable(String),
-          erased_hashes Map(String, Array(Nullable(String))), %s,
+          %s,
           INDEX %s, INDEX %s)
       ENGINE = ReplacingMergeTree(version) PARTITION BY toYYYYMM(payload_time)
       PRIMARY KEY (org, event_type, payload_time, event_id) ORDER BY (org, event_type, payload_time, event_id, other_source)
@@ -76,6 +82,17 @@ public final class TypedTableMigrator {
   private static final String INDEX_KEY =
       "ALTER TABLE %s ADD INDEX IF NOT EXISTS %s %s TYPE bloom_filter(0.001) GRANULARITY 1, MATERIALIZE INDEX %2$s";
 
+  private static final String OF_TYPED_TABLES =
+      "database = currentDatabase() AND match(%s, '^typed_[a-z]')";
+  private static final String STORED_COLUMNS =
+      "SELECT table AS name, arrayStringConcat(groupArray(c.name), ' ') AS text FROM system.columns AS c WHERE %s GROUP BY table"
+          .formatted(OF_TYPED_TABLES.formatted("table"));
+  private static final String CREATE_STATEMENTS =
+      "SELECT name, create_table_query AS text FROM system.tables WHERE "
+          + OF_TYPED_TABLES.formatted("name");
+  private static final String COMMENTS =
+      "SELECT name, comment AS text FROM system.tables WHERE " + OF_TYPED_TABLES.formatted("name");
+
   /** A definition without {@code rules} has them in a column's comment. 0.6.0 wrote none. */
   private static final List<String> RULES_BY_COMMENT =
       List.of("", "null parents clear values", "null parents clear values; times may be compact");
@@ -87,13 +104,18 @@ public final class TypedTableMigrator {
   public TypedTableMigrator(TableMigration migration) {
     this.client = migration.client();
     this.migration = migration;
-    this.views = new TypedViewInstaller(client, migration::execute);
+    this.views = new TypedViewInstaller(migration);
   }
 
   /** Upgrades the tables of earlier releases, with or without a file. */
   public void upgrade() {
     for (TypedTable old : TypedTables.list(client)) {
-      List<String> columns = TypedTables.storedColumns(client, old);
+      List<String> columns =
+          List.of(
+              migration
+                  .readCatalog(STORED_COLUMNS)
+                  .getOrDefault(old.storedName(), "")
+                  .split(" ", -1));
       if (!columns.containsAll(TypedRowWriter.LATER_COLUMNS)
           || !columns.containsAll(List.of("unfit", ErasedHashes.COLUMN))) {
         migration.execute(ADD_LATER_COLUMNS.formatted(stored(old)));
@@ -101,6 +123,7 @@ public final class TypedTableMigrator {
       if (!definition(old).contains("INDEX by_period ")) {
         migration.execute(REPLACE_TIME_INDEXES.formatted(stored(old), BY_RECEIPT, BY_PERIOD));
       }
+      migration.planColumns(stored(old), allColumns(old));
       views.upgrade(old);
     }
   }
@@ -123,11 +146,27 @@ public final class TypedTableMigrator {
                 () ->
                     HooklineException.error(
                         stored(wanted) + " exists, and is no typed table; rename the file"));
+    migration.planColumns(stored(table), allColumns(table));
     if (!views.isInstalled(table, path.toString())) {
       indexKey(table);
       views.install(table, path.toString());
-      migration.report((old.isEmpty() ? "created " : "changed ") + views.qualified(name));
-      fill(table).forEach(gap -> migration.report("  " + name + ": " + gap));
+      migration.report(
+          new TableNote(
+              old.isEmpty() ? Kind.CREATED : Kind.INFO,
+              name,
+              (old.isEmpty() ? "created " : "changed ") + views.qualified(name)));
+      if (!migration.isDryRun()) {
+        fill(
+            table,
+            (kind, gap) -> migration.report(new TableNote(kind, name, "  " + name + ": " + gap)));
+      } else if (old.isEmpty() || old.get().revision() != table.revision()) {
+        migration.report("  " + name + ": backfilled from the stored payloads");
+      }
+      if (lacksPayloads(table)) {
+        migration.report(
+            "  %s: where the payload is gone, a row keeps its values, and new columns are NULL or empty"
+                .formatted(name));
+      }
     }
   }
 
@@ -189,7 +228,7 @@ public final class TypedTableMigrator {
         table.columns().stream()
             .anyMatch(column -> ConfidentialFields.condition(table, column).isPresent());
     return (table.shownColumns().stream().anyMatch(TypedColumn::isRoundingDecimal) && rules < 4)
-        || (hasIssueTexts && rules < 3)
+        || (hasIssueTexts && rules < 5)
         || ((hasTimes || needsActions) && rules < 2)
         || (table.state().partial() && rules < 1);
   }
@@ -198,7 +237,7 @@ public final class TypedTableMigrator {
     migration.execute(
         CREATE_TABLE.formatted(
             stored(table),
-            declarations("", table),
+            allColumns(table),
             BY_RECEIPT,
             BY_PERIOD,
             TableSync.settingsClause(client, SETTINGS),
@@ -207,7 +246,7 @@ public final class TypedTableMigrator {
 
   private void change(TypedTable old, TypedTable wanted) {
     TypedTableChange change = new TypedTableChange(client.withTimeout(PAGE_TIMEOUT), old, wanted);
-    change.requireNoLoss();
+    migration.checkAgainstSchema(old.name(), change::requireNoLoss);
     TypedTable table = change.result(hasStaleRows(old));
     for (TypedColumn column : change.removedColumns()) {
       migration.report(
@@ -261,24 +300,31 @@ public final class TypedTableMigrator {
     }
   }
 
-  /** Returns what the user must know about the rows. */
-  private List<String> fill(TypedTable table) {
+  /** Reports what the user must know about the rows. */
+  private void fill(TypedTable table, BiConsumer<Kind, String> gaps) {
     ClickHouseClient patient = client.withTimeout(PAGE_TIMEOUT);
     FeedPosition position = FeedPosition.read(client);
     TypedTableFiller filler = new TypedTableFiller(patient, table, position);
     filler.startWithOldest();
     filler.fill(position, FILL_TIME);
     if (!filler.isIdle()) {
-      return List.of("the worker is still adding older events, see 'hookline status'");
+      gaps.accept(Kind.INFO, "the worker is still adding older events, see 'hookline status'");
+      return;
     }
-    List<String> gaps = new ArrayList<>(TypedTableGaps.describe(patient, table));
+    TypedTableGaps.describe(patient, table, gaps);
+  }
+
+  /** A dry run may precede the creation of the events' table. */
+  private boolean lacksPayloads(TypedTable table) {
     String withoutPayload =
         "SELECT org FROM normalized_events WHERE %s AND %s AND (payload_expired OR erased) LIMIT 1"
             .formatted(table.sourceCondition(), table.typeCondition());
-    if (!client.strings(Sql.of(withoutPayload)).isEmpty()) {
-      gaps.add("where the payload is gone, a row keeps its values, and new columns are NULL");
-    }
-    return gaps;
+    return (!migration.isDryRun() || migration.exists(client.database() + ".normalized_events"))
+        && !client.strings(Sql.of(withoutPayload)).isEmpty();
+  }
+
+  private static String allColumns(TypedTable table) {
+    return EVENT_COLUMNS + ", " + declarations("", table);
   }
 
   private static String declarations(String prefix, TypedTable table) {
@@ -297,15 +343,12 @@ public final class TypedTableMigrator {
   }
 
   private Optional<TypedTable> find(String name) {
-    return TypedTables.list(client).stream().filter(table -> table.name().equals(name)).findAny();
+    return TypedTables.ofComment(migration.readCatalog(COMMENTS).getOrDefault("typed_" + name, ""))
+        .filter(table -> table.name().equals(name));
   }
 
   private String definition(TypedTable table) {
-    return client.one(
-        Sql.of(
-                "SELECT create_table_query FROM system.tables WHERE database = currentDatabase() AND name = {name:String}")
-            .bind("name", table.storedName()),
-        String.class);
+    return migration.readCatalog(CREATE_STATEMENTS).getOrDefault(table.storedName(), "");
   }
 
   private String stored(TypedTable table) {

@@ -19,6 +19,12 @@ public final class TypedTableUpdater {
   /** A run starts no statement after this time, because new events and other tables may wait. */
   private static final Duration RUN_TIME = Duration.ofSeconds(3);
 
+  /**
+   * New events may take half as long as the run has waited for a thread, up to this time. With a
+   * fixed time, a table would fall behind for good once a round brings more than it takes.
+   */
+  private static final Duration MAX_NEW_EVENTS_TIME = Duration.ofSeconds(30);
+
   private final ClickHouseClient writer;
   private final FeedReader feed;
   private final TypedTable table;
@@ -41,7 +47,10 @@ public final class TypedTableUpdater {
   /** Starts a run up to the feed's latest position, unless the previous run has not ended. */
   public synchronized void startIfIdle(Executor executor) {
     if (run.isDone()) {
-      run = CompletableFuture.runAsync(() -> fill(feed.latest()), executor);
+      long queuedNanos = System.nanoTime();
+      run =
+          CompletableFuture.runAsync(
+              () -> fill(feed.latest(), System.nanoTime() - queuedNanos), executor);
     }
   }
 
@@ -68,7 +77,9 @@ public final class TypedTableUpdater {
     return error;
   }
 
-  private void fill(FeedPosition position) {
+  private void fill(FeedPosition position, long waitedNanos) {
+    long newEventsNanos =
+        Math.clamp(waitedNanos / 2, RUN_TIME.toNanos(), MAX_NEW_EVENTS_TIME.toNanos());
     String view = writer.database() + "_own." + table.name();
     try {
       if (filler == null || !filler.canContinue(position)) {
@@ -79,7 +90,7 @@ public final class TypedTableUpdater {
         filler = new TypedTableFiller(writer, table, position);
       }
       long replacements = filler.replacements();
-      if (filler.fill(position, RUN_TIME)) {
+      if (filler.fill(position, RUN_TIME, Duration.ofNanos(newEventsNanos))) {
         filler.followParts(feed.refresh());
       }
       if (filler.replacements() != replacements) {

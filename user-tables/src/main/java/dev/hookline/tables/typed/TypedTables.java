@@ -148,6 +148,13 @@ public final class TypedTables {
         .findAny();
   }
 
+  /** Returns the definition in a table's comment, if it has one. */
+  static Optional<TypedTable> ofComment(String comment) {
+    return Optional.of(comment)
+        .filter(text -> text.startsWith(COMMENT_PREFIX))
+        .map(text -> parse(text.substring(COMMENT_PREFIX.length())));
+  }
+
   static String comment(TypedTable table) {
     return COMMENT_PREFIX + JSON.valueToTree(table);
   }

@@ -4,9 +4,9 @@ import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Literals;
 import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.tables.TableMigration;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 
 /**
  * Creates and drops the views of typed tables. The comment of a view has a checksum of the
@@ -26,12 +26,11 @@ public final class TypedViewInstaller {
   private static final String FILE = ", file ";
 
   private final ClickHouseClient client;
-  private final Consumer<String> ddl;
+  private final TableMigration migration;
 
-  /** Takes a function that runs a statement on all replicas. */
-  TypedViewInstaller(ClickHouseClient client, Consumer<String> ddl) {
-    this.client = client;
-    this.ddl = ddl;
+  TypedViewInstaller(TableMigration migration) {
+    this.client = migration.client();
+    this.migration = migration;
   }
 
   /** Returns the names of the views that follow an earlier definition, or whose table is gone. */
@@ -74,8 +73,8 @@ public final class TypedViewInstaller {
   }
 
   void install(TypedTable table, String file) {
-    ddl.accept("CREATE DATABASE IF NOT EXISTS " + client.database() + "_own");
-    ddl.accept(
+    migration.execute("CREATE DATABASE IF NOT EXISTS " + client.database() + "_own");
+    migration.execute(
         CREATE_VIEW.formatted(
             qualified(table.name()),
             TypedViews.GUARD + TypedViews.events(client.database(), table),
@@ -90,10 +89,9 @@ public final class TypedViewInstaller {
         .isPresent()) {
       install(table, "");
     }
-    String query =
-        "SELECT as_select FROM system.tables WHERE database = currentDatabase() || '_own' AND name = {name:String}";
-    if (client.strings(Sql.of(query).bind("name", table.name())).stream()
-        .anyMatch(select -> !select.contains(TypedViews.IGNORED_INDEXES))) {
+    if (stored("as_select", table.name())
+        .filter(select -> !select.contains(TypedViews.IGNORED_INDEXES))
+        .isPresent()) {
       file(table).filter(file -> isInstalled(table, file)).ifPresent(file -> install(table, file));
     }
   }
@@ -101,7 +99,7 @@ public final class TypedViewInstaller {
   /** Drops the table's view, but no other table that has taken its name. */
   void drop(TypedTable table) {
     if (file(table).isPresent()) {
-      ddl.accept("DROP VIEW IF EXISTS " + qualified(table.name()));
+      migration.execute("DROP VIEW IF EXISTS " + qualified(table.name()));
     }
   }
 
@@ -120,8 +118,12 @@ public final class TypedViewInstaller {
   }
 
   private Optional<String> storedComment(String name) {
-    String comment =
-        "SELECT comment FROM system.tables WHERE database = currentDatabase() || '_own' AND name = {name:String}";
-    return client.strings(Sql.of(comment).bind("name", name)).stream().findAny();
+    return stored("comment", name);
+  }
+
+  private Optional<String> stored(String column, String name) {
+    String query =
+        "SELECT name, %s AS text FROM system.tables WHERE database = currentDatabase() || '_own'";
+    return Optional.ofNullable(migration.readCatalog(query.formatted(column)).get(name));
   }
 }

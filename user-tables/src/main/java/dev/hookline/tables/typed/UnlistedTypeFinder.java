@@ -130,17 +130,17 @@ final class UnlistedTypeFinder {
    */
   private boolean isOfBuiltInObject(StoredType type) {
     String eventType = TypedTable.withoutAction(type.name());
-    Optional<BuiltInObject> object = builtIn(type);
+    Optional<Model> object = builtIn(type);
     return object.isEmpty()
         ? table.typesWithActions().contains(eventType)
-            && BuiltInObject.find(type.source(), List.of(eventType)).isEmpty()
+            && Models.find(type.source(), List.of(eventType)).isEmpty()
         : object.get().has(type.name());
   }
 
   /** Returns the object of the table's types that may also have this type. */
-  private Optional<BuiltInObject> builtIn(StoredType type) {
+  private Optional<Model> builtIn(StoredType type) {
     return table.types().stream()
-        .flatMap(listed -> BuiltInObject.find(type.source(), List.of(listed)).stream())
+        .flatMap(listed -> Models.find(type.source(), List.of(listed)).stream())
         .filter(object -> object.eventTypes().contains(TypedTable.withoutAction(type.name())))
         .findFirst();
   }
@@ -151,8 +151,8 @@ final class UnlistedTypeFinder {
         .isPresent();
   }
 
-  private static Optional<ShippedObject> shipped(StoredType type) {
-    return ShippedObject.find(type.source(), List.of(type.name()));
+  private static Optional<Model> shipped(StoredType type) {
+    return Models.find(type.source(), List.of(type.name()));
   }
 
   private List<StoredType> findByPayloads(
@@ -236,9 +236,8 @@ final class UnlistedTypeFinder {
   private boolean deletes(StoredType type) {
     List<String> idPath =
         Arrays.stream(keyPaths.getLast().split("\\.")).map(SampledField::toSnakeCase).toList();
-    return builtIn(type)
-        .map(BuiltInObject::deletedBy)
-        .or(() -> shipped(type).map(ShippedObject::deletedBy))
+    return (CustomSources.isCustom(type.source()) ? shipped(type) : builtIn(type))
+        .map(Model::deletedBy)
         .map(deletions -> deletions.contains(type.name()))
         .orElseGet(
             () ->

@@ -86,6 +86,16 @@ class ChangeOrderIT {
           """
           updated | 'status': 'b', 'mail': 'x' | 'status': 'a'
           updated | 'status': 'c', 'mail': 'x' | 'status': 'b', 'mail': 'other'""",
+          "repeated",
+          """
+          updated | 'status': 'b' | 'status': 'a'
+          updated | 'status': 'b' | 'status': 'a'
+          updated | 'status': 'c' | 'status': 'b'""",
+          "unchanged",
+          """
+          updated | 'status': 'b' | 'status': 'a'
+          updated | 'status': 'b' | 'status': 'b'
+          updated | 'status': 'c' | 'status': 'b'""",
           "updateAfterALaterType",
           """
           paused  | 'status': 'paused', 'n': 1 |
@@ -306,6 +316,50 @@ class ChangeOrderIT {
     }
 
     assertThat(shop.current("status")).hasSize(6).containsOnly("3");
+    assertAuditPasses();
+  }
+
+  @Test
+  void previousValuesMayRepeatAndMixStringsWithNumbers() throws IOException {
+    follow(
+        """
+        source: custom-desk
+        key: [id]
+        columns:
+          id: {path: id, type: String}
+          status: {path: status, type: Float64}
+          before: {path: old_status, type: Float64}""");
+    List<String> histories =
+        List.of(
+            "1>7 1>7 7>10",
+            "1>7 7>7 7>10",
+            "1>7 7>7 7>7 7>10",
+            "1>7 7>8 7>8 8>10",
+            "1>7 7>10 10>7 7>10",
+            "1>'7' 7>8 '8'>10",
+            "1>'7.50' 7.5>'80.0' 80>10");
+    for (int arrival = 0; arrival < 4; arrival++) {
+      List<Event> events = new ArrayList<>();
+      for (String history : histories) {
+        String[] changes = history.split(" ", -1);
+        for (List<Integer> order : permutations(changes.length)) {
+          if (arrival < order.size()) {
+            String[] values = changes[order.get(arrival)].split(">", -1);
+            String body =
+                "{'id': '%s', 'arrival': %d, 'old_status': %s, 'status': %s}"
+                    .formatted(history.replace('\'', '`') + order, arrival, values[0], values[1]);
+            events.add(new Event("changed", body));
+          }
+        }
+      }
+      store("custom-desk", "", events);
+      shop.catchUp(updater);
+    }
+
+    assertThat(shop.current("id, status"))
+        .hasSize(96)
+        .filteredOn(row -> !row.endsWith(" 10"))
+        .isEmpty();
     assertAuditPasses();
   }
 

@@ -111,7 +111,7 @@ class RestoredObjectIT {
     store("order.deleted", 3, null, 10);
     store("order.updated", 3, "older", 5);
     follow(FILE + rule);
-    assertThat(lateEvents()).isEqualTo(new LateEvents(1, List.of("order.back")));
+    assertThat(lateEvents()).isEqualTo(new LateEvents(1, List.of("order.back"), 0));
 
     store("order.updated", 2, "delayed", 5);
     assertThat(lateEvents().objects()).isEqualTo(2);
@@ -122,6 +122,47 @@ class RestoredObjectIT {
 
     follow(FILE + rule + "\nrestoredBy: [order.back, order.restored]");
     assertThat(lateEvents()).isEqualTo(LateEvents.NONE);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "version: modified", "partial: true"})
+  void aDeletionThatComesLastButIsDatedEarlierIsReported(String rule) throws IOException {
+    follow(FILE + rule);
+    store("order.created", 1, "new", 0);
+    store("order.updated", 1, "paid", 10);
+    store("order.deleted", 1, "new", 0);
+    store("order.created", 2, "first", 0);
+    store("order.created", 2, "second", 20);
+    store("order.deleted", 2, "first", 10);
+    store("order.updated", 3, "paid", 10);
+    store("order.deleted", 3, "paid", 10);
+    store("order.restored", 4, "back", 10);
+    store("order.deleted", 4, null, 5);
+    store("order.created", 5, "new", 10);
+    store("order.deleted", 5, null, 5);
+    assertState("1 paid", "2 second", "4 back", "5 new");
+    assertThat(lateEvents()).isEqualTo(new LateEvents(0, List.of(), 2));
+
+    store("order.deleted", 1, null, 30);
+    assertState("2 second", "4 back", "5 new");
+    assertThat(lateEvents().losingDeletions()).isOne();
+
+    follow(FILE + rule + "\nrestoredBy: [order.restored, order.created]");
+    assertThat(lateEvents()).isEqualTo(LateEvents.NONE);
+  }
+
+  @Test
+  void aLaterDeletionWithALowerVersionIsReportedInAnyOrderOfArrival() throws IOException {
+    follow(FILE + "version: status");
+    store("order.updated", 1, "b", 10);
+    store("order.deleted", 1, "a", 20);
+    store("order.deleted", 2, "a", 20);
+    store("order.updated", 2, "b", 10);
+    store("order.updated", 3, "b", 10);
+    store("order.deleted", 3, "c", 5);
+
+    assertState("1 b", "2 b");
+    assertThat(lateEvents().losingDeletions()).isEqualTo(2);
   }
 
   private LateEvents lateEvents() {

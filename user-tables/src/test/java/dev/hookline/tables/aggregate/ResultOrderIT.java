@@ -11,8 +11,10 @@ import dev.hookline.testsupport.junit.ServersExtension;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -57,7 +59,14 @@ class ResultOrderIT {
           "labeled state=open labels=a,b | closed state=closed labels=a,b | unlabeled state=closed labels=b",
           "unlabeled state=open | closed state=closed | labeled state=closed labels=b",
           "priority_changed priority=1 | assigned priority=1 assignee=7",
-          "opened state=open | closed state=closed | assigned state=closed assignee=7");
+          "opened state=open | closed state=closed | assigned state=closed assignee=7",
+          "priority_changed priority=1 | priority_changed priority=2 | closed state=closed priority=2",
+          "priority_changed priority=1 | assigned priority=1 assignee=7 | priority_changed priority=2 assignee=7 | assigned priority=2 assignee=8",
+          "assigned assignee=6 | assigned assignee=7 | assigned assignee=8 | locked assignee=8 locked=true",
+          "assigned assignee=7 | priority_changed priority=1 assignee=7 | priority_changed priority=2 assignee=7 | assigned priority=2 assignee=8",
+          "priority_changed priority=2 | labeled priority=2 labels=a | priority_changed priority=4 labels=a | priority_changed priority=1 labels=a | labeled priority=1 labels=a,b",
+          "priority_changed priority=1 | assigned priority=1 assignee=7 | priority_changed priority=2 assignee=7 | assigned priority=2 assignee=8 | priority_changed priority=3 assignee=8",
+          "assigned assignee=7 | closed state=closed assignee=7 | labeled state=closed assignee=7 labels=a | assigned state=closed assignee=8 labels=a | unlabeled state=closed assignee=8");
 
   private static final String INSERT =
       """
@@ -117,6 +126,25 @@ class ResultOrderIT {
   }
 
   @Test
+  void theReceiptDecidesIfAnyEventCanBeTheLast() throws IOException {
+    follow("");
+    List<String> circle =
+        List.of(
+            "closed state=closed",
+            "labeled state=closed labels=a",
+            "reopened state=open labels=a",
+            "unlabeled state=open");
+    for (int step = 0; step < circle.size(); step++) {
+      store(
+          List.of(
+              event("a", step, circle.get(step)),
+              event("b", step, circle.get((step + 1) % circle.size()))));
+    }
+
+    assertThat(shop.current("id, step")).containsExactly("a 3", "b 3");
+  }
+
+  @Test
   void whatAllEventsShowIsNoResult() throws IOException {
     follow("  ticket_date: {path: issue.ticket_date, type: String}");
     List<String> verbs = List.of("update", "updated", "edited");
@@ -143,12 +171,14 @@ class ResultOrderIT {
     Map<String, List<Event>> arrivals = new TreeMap<>();
     for (String history : HISTORIES) {
       List<String> steps = List.of(history.split(" \\| ", -1));
-      for (List<Integer> order : ChangeOrderIT.permutations(steps.size())) {
+      List<List<Integer>> orders = new ArrayList<>(ChangeOrderIT.permutations(steps.size()));
+      Collections.shuffle(orders, new Random(1));
+      for (List<Integer> order : orders.subList(0, Math.min(orders.size(), 24))) {
         String id = history + order;
         arrivals.put(id, order.stream().map(i -> event(id, i, steps.get(i))).toList());
       }
     }
-    for (int round = 0; round < 3; round++) {
+    for (int round = 0; round < 5; round++) {
       int position = round;
       store(
           arrivals.values().stream().flatMap(all -> all.stream().skip(position).limit(1)).toList());

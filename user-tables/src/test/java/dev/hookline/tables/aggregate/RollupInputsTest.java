@@ -45,6 +45,6 @@ class RollupInputsTest {
   }
 
   private static TypedColumn column(String name, String type, boolean keep) {
-    return new TypedColumn(name, List.of(name), type, false, "UTC", "", keep, false, name);
+    return new TypedColumn(name, List.of(name), type, false, "UTC", "", keep, false, name, null);
   }
 }

@@ -75,6 +75,15 @@ class UnreadableTimeIT {
     assertThat(shop.missing(updater).hasUnreadableTimes()).isFalse();
     assertThat(shop.current("id, origin")).containsExactly(state);
     assertThat(shop.auditAggregates()).isEmpty();
+
+    assertThat(shop.apply(FILE + "  again: {path: id, type: String}\n" + rule))
+        .doesNotContain("error");
+    assertThat(shop.missing(updater).hasUnreadableTimes()).isFalse();
+    store("order.updated", 7, "unreadable");
+    assertThat(shop.missing(updater).hasUnreadableTimes()).isTrue();
+    assertThat(shop.apply(FILE + "  more: {path: id, type: Int64}\n" + rule))
+        .doesNotContain("error");
+    assertThat(shop.missing(updater).hasUnreadableTimes()).isTrue();
   }
 
   @Test

@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.hookline.clients.changes.FeedPosition;
 import dev.hookline.clients.clickhouse.Literals;
 import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.contract.EventIdentity;
 import dev.hookline.provider.Bodies;
 import dev.hookline.provider.Bodies.Example;
 import dev.hookline.provider.NormalizedEvent;
@@ -124,7 +126,9 @@ class BuiltInSendersIT {
     "commit_comment, /comment/id",
     "milestone, /milestone/id",
     "label, /label/id",
-    "repository, /repository/id"
+    "repository, /repository/id",
+    "branch_protection_rule, /rule/id",
+    "projects_v2_item, /projects_v2_item/id"
   })
   void aGitHubDraftHasARowForEachObject(String type, String id) throws IOException {
     List<Example> examples =
@@ -328,7 +332,8 @@ class BuiltInSendersIT {
           changes: {path: changes, type: String}
         """);
     assertThat(shop.read("id")).containsExactly("1", "1");
-    assertThat(shop.read("*").toString()).doesNotContain("Hole");
+    assertThat(shop.read("*, assumeNotNull(labels[1]), assumeNotNull(title)").toString())
+        .doesNotContain("Hole");
 
     store("gitlab", "issue", update.formatted(issue.formatted(false)));
     follow();
@@ -363,6 +368,67 @@ class BuiltInSendersIT {
     assertThat(shop.read("labels, changed_to"))
         .containsExactlyInAnyOrder("[NULL] [NULL]", "[NULL] ['Done']");
     assertAuditPasses();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"dependabot_alert, severity", "code_scanning_alert, rule_severity"})
+  void theExamplesOfAnAlertFitItsModel(String type, String severity) throws IOException {
+    GITHUB.stream()
+        .filter(example -> example.eventType().equals(type))
+        .forEach(example -> store("github", example));
+    shop.apply("model: github." + type);
+
+    assertThat(shop.read("repository_id, number, state, created_at, " + severity))
+        .isNotEmpty()
+        .noneMatch(row -> row.contains("NULL"));
+    assertThat(shop.run("SELECT unfit FROM typed_orders WHERE unfit != ''")).isEmpty();
+  }
+
+  @Test
+  void anIssueThatBecomesConfidentialLosesItsChangedLabelsButNotItsStatuses() throws IOException {
+    String update =
+        """
+        {"timestamp": %d, "changelog": {"items": [{"field": "labels", "toString": "Hole"}, {"field": "status", "toString": "Done"}]},
+         "issue": {"id": "1", "key": "A-1", "fields": {"created": "2026-03-02T08:00:00Z", "project": {"id": "1", "key": "A"}, "security": %s}}}""";
+    MigratedDatabase database = MigratedDatabase.empty(STACK.clickHouse());
+    for (String level : List.of("null", "{\"id\": \"7\"}")) {
+      Instant at = Instant.parse("2026-03-02T09:00:00Z").plusSeconds(++events);
+      database
+          .events()
+          .add(
+              new EventIdentity("acme", "jira", "e" + events),
+              "jira:issue_updated",
+              update.formatted(at.toEpochMilli(), level),
+              at);
+    }
+    database.events().flush();
+    shop.apply(TypedTableDraft.of(Models.named("jira.change").orElseThrow()));
+    assertThat(shop.read("to_values, to_labels"))
+        .containsExactly("['Done'] ['Hole']", "['Done'] [NULL]");
+
+    new ConfidentialRowCleaner(shop.writer()).run(FeedPosition.read(shop.writer()));
+
+    assertThat(shop.read("to_values, to_labels").toString())
+        .contains("Done")
+        .doesNotContain("Hole");
+    assertAuditPasses();
+    assertThat(shop.apply("model: jira.change")).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          path: a, where: [{b: [c]}]        | give the path a *
+          path: a.*, where: [{b: []}]       | paths with their values
+          path: a.*, where: [{b.*: [c]}]    | without *
+          path: a, orgs: [My Company]       | my-company
+          path: issue.fields.customfield_*  | needs .* after
+          """)
+  void aSelectionThatCannotWorkIsRefused(String settings, String error) throws IOException {
+    assertThat(shop.apply("source: jira\ncolumns:\n  a: {type: String, " + settings + "}"))
+        .contains("columns.a", error);
   }
 
   @Test

@@ -76,6 +76,19 @@ class TypedTableFillerIT {
   }
 
   @Test
+  void newEventsGetTheLongerTimeAndABackfillDoesNot() {
+    TypedTableFiller running = shop.newFiller();
+    shop.run(BACKLOG.formatted("toDate('2020-01-01') + toIntervalMonth(number % 3)", 1));
+    FeedPosition now = FeedPosition.read(shop.writer());
+
+    shop.newFiller().fill(now, Duration.ZERO, Duration.ofMinutes(5));
+    assertThat(shop.read("cents")).isEmpty();
+
+    running.fill(now, Duration.ZERO, Duration.ofMinutes(5));
+    assertThat(sum("depot")).containsExactly("60");
+  }
+
+  @Test
   void aFillerThatResumesAfterThePayloadHasExpiredNeitherDoublesNorClearsARow() {
     shop.store("e1", "{\"cents\": 7}");
     TypedTableFiller paused = shop.newFiller();

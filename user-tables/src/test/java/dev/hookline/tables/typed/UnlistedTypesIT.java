@@ -65,6 +65,22 @@ class UnlistedTypesIT {
   }
 
   @Test
+  void aTypeWithSpacesAroundItCanBeListedOrIgnored() throws IOException {
+    store("ticket.created", 3, TICKET);
+    String draft = draft();
+    store(" ticket.snoozed ", 1, TICKET);
+    store("ticket.deleted ", 1, TICKET);
+    UnlistedTypes found = unlisted();
+    assertThat(found.types()).containsExactly(" ticket.snoozed ", "ticket.deleted ");
+
+    apply(draft + "\n" + found.ignoringLine());
+    assertThat(unlisted()).isEqualTo(UnlistedTypes.NONE);
+
+    apply(draft.replace("types: [ticket.created]", String.join("\n", found.lines())));
+    assertThat(unlisted()).isEqualTo(UnlistedTypes.NONE);
+  }
+
+  @Test
   void aRestartFindsTheTypeAgainUnlessItsEventsAreDeleted() throws IOException {
     store("ticket.created", 3, TICKET);
     draft();

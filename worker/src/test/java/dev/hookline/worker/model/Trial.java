@@ -361,7 +361,7 @@ final class Trial {
             old.neededUntil(),
             old.receivedBefore());
     return new DeletionPreview(
-        draft, preview.events(), 0, preview.tables(), List.of(), 0, 0, List.of());
+        draft, preview.events(), 0, preview.tables(), List.of(), List.of(), 0, 0, List.of());
   }
 
   private void finishDeletions() {

@@ -5,12 +5,15 @@ import static dev.hookline.clients.JsonObjects.object;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.cli.connect.ConnectSecretCommand;
 import dev.hookline.cli.connect.ConnectSession;
+import dev.hookline.cli.connect.DefaultTables;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.Sleeper;
 import dev.hookline.config.Settings;
 import dev.hookline.importer.jira.JiraApi;
 import dev.hookline.reconciler.api.ApiConfig;
 import dev.hookline.reconciler.api.ApiException;
+import dev.hookline.tables.typed.Models;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -37,6 +40,23 @@ final class ConnectJiraWithImport extends ConnectSecretCommand.Jira {
       description = "Import these projects even if they have sent no webhook.")
   private List<String> projects = new ArrayList<>();
 
+  /** The ids of the fields with story points; empty unless this run has tested a token. */
+  private List<String> pointFields = List.of();
+
+  @Override
+  protected void extendTables(ConnectSession connection, DefaultTables tables) throws IOException {
+    if (!pointFields.isEmpty()) {
+      String org = connection.key().org();
+      tables.addColumn(
+          connection,
+          context.home(),
+          Models.named("jira.issue").orElseThrow(),
+          "story_points_%.51s".formatted(org.replace('-', '_')),
+          "{path: %s, type: Float64, orgs: [\"%s\"]}"
+              .formatted(pointFields.stream().map("issue.fields."::concat).toList(), org));
+    }
+  }
+
   @Override
   protected ObjectNode sections(ConnectSession connection) {
     ObjectNode sections = access(connection);
@@ -62,7 +82,7 @@ final class ConnectJiraWithImport extends ConnectSecretCommand.Jira {
         connection
             .terminal()
             .print(
-                "For the history and the changes during an outage, set "
+                "For the history, the story points and the changes during an outage, set "
                     + VARIABLES
                     + ", and run this again.");
       }
@@ -94,8 +114,9 @@ final class ConnectJiraWithImport extends ConnectSecretCommand.Jira {
   /** Fails unless the token sees a project, and each one that is named. */
   private void requireProjects(ApiConfig.Jira jira, ConnectSession connection) {
     try {
-      List<String> visible =
-          new JiraApi(jira, Sleeper.SYSTEM, connection.terminal()::log).projects();
+      JiraApi api = new JiraApi(jira, Sleeper.SYSTEM, connection.terminal()::log);
+      pointFields = api.planningFields().points();
+      List<String> visible = api.projects();
       if (visible.isEmpty()) {
         throw ApiException.permanent("the token sees no project");
       }

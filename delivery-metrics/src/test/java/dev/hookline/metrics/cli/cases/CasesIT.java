@@ -6,11 +6,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
-import dev.hookline.factstore.FactStore;
 import dev.hookline.model.ObjectType;
 import dev.hookline.model.ObjectTypes;
 import dev.hookline.provider.NormalizedEvent;
 import dev.hookline.reports.setup.CatalogDocument;
+import dev.hookline.reports.testing.UnmergedFacts;
 import dev.hookline.schema.EventLoader;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.standalone.servers.ServerType;
@@ -68,7 +68,7 @@ class CasesIT {
       rows.flush();
     }
     run(catalogs.toString());
-    FactStore.updateAll(writer);
+    UnmergedFacts.update(writer);
   }
 
   @TestFactory

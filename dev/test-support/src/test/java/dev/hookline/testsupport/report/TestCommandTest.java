@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Runs {@code ./hookline test} with the real launcher, in a checkout with one small module. Maven
@@ -140,11 +140,14 @@ class TestCommandTest {
         .doesNotContain("mvn");
   }
 
+  /** If the JVM has failed, the failure is also printed at once, before the summary. */
   @ParameterizedTest
-  @ValueSource(strings = {"-Dskip=true", "-Dcrash=true"})
-  void aRerunHidesNeitherACrashNorAFailureThatItSkips(String option) throws Exception {
+  @CsvSource({"-Dskip=true, 1", "-Dcrash=true, 2"})
+  void aRerunHidesNeitherACrashNorAFailureThatItSkips(String option, int times) throws Exception {
     Run run = test("--long", option);
-    assertThat(run.output()).contains("FAILED ShippingIT > ships()");
+    assertThat(run.output().lines())
+        .filteredOn("FAILED ShippingIT > ships()"::equals)
+        .hasSize(times);
     assertThat(run.exitCode()).isEqualTo(1);
   }
 

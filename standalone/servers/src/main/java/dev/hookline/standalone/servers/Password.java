@@ -14,9 +14,9 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * The passwords of ClickHouse's five users, the console, Redis and PostgreSQL, and the console's
- * two access tokens. Each password is in a file such as {@code passwords/analyst}, which only its
- * owner can read. The servers read these files at every start.
+ * The passwords of ClickHouse's six users, the console, Redis and PostgreSQL, and the console's two
+ * access tokens. Each password is in a file such as {@code passwords/analyst}, which only its owner
+ * can read. The servers read these files at every start.
  */
 public enum Password {
   MIGRATION,
@@ -24,6 +24,7 @@ public enum Password {
   WRITER,
   AUDITOR,
   ANALYST,
+  BUILDER,
   CONSOLE,
   READ_TOKEN,
   METRICS_TOKEN,

@@ -27,7 +27,7 @@ public final class StandalonePlugin implements CliPlugin {
         CommandGroup.RUN,
         List.of(UpCommand.class, DownCommand.class, DemoCommand.class),
         CommandGroup.CHECK,
-        List.of(LogsCommand.class),
+        List.of(CheckCommand.class, LogsCommand.class),
         CommandGroup.SET_UP,
         List.of(ServiceCommand.class));
   }

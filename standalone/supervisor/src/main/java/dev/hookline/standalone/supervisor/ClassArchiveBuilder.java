@@ -34,7 +34,8 @@ public final class ClassArchiveBuilder {
 
   private static void build(CliContext context) {
     SAMPLE_COMMANDS.forEach(arguments -> recordClasses(context, arguments));
-    LIBS.forEach(name -> ClassArchive.of(context.dist().resolve("lib").resolve(name)).build());
+    Path libs = context.dist().resolve("lib");
+    LIBS.forEach(name -> ClassArchive.of(libs.resolve(name)).buildAtLowestPriority());
   }
 
   private static void recordClasses(CliContext context, List<String> arguments) {

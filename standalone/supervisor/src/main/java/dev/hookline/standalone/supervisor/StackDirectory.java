@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.config.DurableFile;
+import dev.hookline.config.FolderListing;
 import dev.hookline.standalone.servers.DirectoryLock;
 import dev.hookline.standalone.servers.StandaloneException;
 import java.io.IOException;
@@ -13,9 +14,11 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -131,6 +134,22 @@ public record StackDirectory(Path directory) {
         .filter(Files::isDirectory)
         .findFirst()
         .ifPresent(tables -> copyTables(tables, conf));
+  }
+
+  /** Puts this release's JSON Schemas where the first lines of the users' files look for them. */
+  void copySchemas(Path shippedConf, Consumer<String> log) {
+    Path own = directory.resolve("conf/schemas");
+    try {
+      for (Path schema :
+          FolderListing.read(List.of(shippedConf.resolve("schemas"))).files("json")) {
+        Path copy = Files.createDirectories(own).resolve(schema.getFileName());
+        if (Files.notExists(copy) || Files.mismatch(schema, copy) >= 0) {
+          DurableFile.write(copy, Files.readAllBytes(schema));
+        }
+      }
+    } catch (IOException e) { // conf may be read-only, and only editors need the schemas
+      log.accept("warning: the schemas for editors were not copied to " + own + ": " + e);
+    }
   }
 
   /** The copy appears whole or not at all, because a missing file would drop its table. */

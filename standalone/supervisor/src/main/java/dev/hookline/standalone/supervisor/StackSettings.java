@@ -205,6 +205,7 @@ public final class StackSettings {
     }
     credentials().prepare();
     new StackDirectory(context.home()).copyTablesOfArchive(context.dist());
+    new StackDirectory(context.home()).copySchemas(context.conf().shipped(), progress);
     MigrationCheck.require(checkFiles(), progress);
     ConnectionStore.in(context.home()).replaceDemoSecrets();
     redisUnavailableReason = RedisServer.unavailableReason(progress);
@@ -255,6 +256,21 @@ public final class StackSettings {
             context.conf().folders("tables"),
             workerAndConsoleEnvironment());
     return files;
+  }
+
+  /**
+   * Returns the variables that a stack with an outbox would give its processes, so that their files
+   * can be loaded. It opens no port, and writes only passwords into the context's data directory.
+   */
+  public static Map<String, String> standInEnvironment(CliContext context) {
+    StackSettings settings = new StackSettings(context.with(WITH, OUTBOX), context.home());
+    Password.prepareAll(new DataDirectory(context.home()), Map.of());
+    PORTS.forEach(name -> settings.ports.put(name, PORTS.indexOf(name) + 1));
+    settings.gateway = "http://" + settings.address("gateway");
+    settings.admin = "http://" + settings.address("admin");
+    Map<String, String> variables = settings.workerAndConsoleEnvironment();
+    variables.put("HOOKLINE_KAFKA_PROPERTIES", "");
+    return variables;
   }
 
   /** Returns what {@link #prepare} has found in the users' files. */
@@ -394,6 +410,7 @@ public final class StackSettings {
           auditorPassword: "${file:passwords/auditor}"
           writerPassword: "${file:passwords/writer}"
           jobPassword: "${file:passwords/job}"
+          builderPassword: "${file:passwords/builder}"
           migrationPassword: "${file:passwords/migration}"
         tables: "%s"
         shippedTables: "%s"

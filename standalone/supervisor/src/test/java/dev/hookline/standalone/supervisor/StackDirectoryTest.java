@@ -62,6 +62,20 @@ class StackDirectoryTest {
   }
 
   @Test
+  void theSchemasBesideTheTablesAreThoseOfThisRelease() throws Exception {
+    Path shipped = directory.resolve("new/conf");
+    Files.writeString(
+        Files.createDirectories(shipped.resolve("schemas")).resolve("table.json"), "{}");
+    Path copy =
+        Files.createDirectories(directory.resolve("home/conf/schemas")).resolve("table.json");
+    Files.writeString(copy, "older");
+
+    new StackDirectory(directory.resolve("home")).copySchemas(shipped, _ -> {});
+
+    assertThat(copy).hasContent("{}");
+  }
+
+  @Test
   void anotherProcessWithTheSupervisorsIdIsNotTheSupervisor() {
     ProcessRef self = ProcessRef.self();
     ProcessRef former = new ProcessRef(self.pid(), self.startTicks() - 1);

@@ -69,8 +69,10 @@ class ComposeFileTest {
     assertThat(first).containsEntry("HOOKLINE_ANALYST_PASSWORD", "mine");
     assertThat(first.values()).doesNotHaveDuplicates();
     // The hash key is not required, because the sources that hash nothing work without it.
-    assertThat(first).containsKey("HOOKLINE_HASH_KEY");
-    assertThat(first.keySet().stream().filter(name -> !name.equals("HOOKLINE_HASH_KEY")))
+    // Nor is the builder's password, which an upgraded installation may lack.
+    List<String> optional = List.of("HOOKLINE_HASH_KEY", "HOOKLINE_BUILDER_PASSWORD");
+    assertThat(first.keySet()).containsAll(optional);
+    assertThat(first.keySet().stream().filter(name -> !optional.contains(name)))
         .containsExactlyInAnyOrderElementsOf(names("\\$\\{(HOOKLINE_\\w+):\\?", COMPOSE));
     assertThat(DockerCompose.makePasswords(file)).isEqualTo(first);
     assertThat(Files.getPosixFilePermissions(file))

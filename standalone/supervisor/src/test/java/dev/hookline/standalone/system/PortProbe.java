@@ -51,7 +51,7 @@ record PortProbe(String host, int port) {
       case "clickhouse-native" ->
           assertThat(exchange(CLICKHOUSE_HELLO, 1)).isEqualTo(CLICKHOUSE_EXCEPTION_PACKET);
       case "gateway" -> assertThat(status("POST /webhooks/github/acme")).isEqualTo(401);
-      case "admin" -> assertNeedsToken("/settings", "/settings/");
+      case "admin" -> assertNeedsToken("/settings", "/settings/", "/refusals");
       case "worker" -> assertNeedsToken("/tasks", "/alerts");
       case "console" -> assertThat(status("GET /api/alerts")).isEqualTo(401);
       default -> throw new AssertionError("no check for port " + port + " of " + process);

@@ -208,7 +208,7 @@ public final class EmbeddedClickHouse extends ProcessService implements ClickHou
     if (forTests) {
       // Drop the REVOKE statements, because they need a database name instead of "*".
       users =
-          users.replace("*_own", "*").replaceAll("(?m)^REVOKE [^;]+;", "")
+          users.replaceAll("\\*_(own|work)|v_\\*", "*").replaceAll("(?m)^REVOKE [^;]+;", "")
               + "GRANT ALL ON *.* TO "
               + WRITER;
     }

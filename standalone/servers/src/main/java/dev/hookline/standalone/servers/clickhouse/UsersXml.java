@@ -18,7 +18,12 @@ import java.util.regex.Pattern;
 final class UsersXml {
   static final List<Password> USERS =
       List.of(
-          Password.MIGRATION, Password.JOB, Password.WRITER, Password.AUDITOR, Password.ANALYST);
+          Password.MIGRATION,
+          Password.JOB,
+          Password.WRITER,
+          Password.AUDITOR,
+          Password.ANALYST,
+          Password.BUILDER);
 
   private static final Pattern CREATE_USER =
       Pattern.compile(
@@ -28,7 +33,7 @@ final class UsersXml {
   private static final Pattern GRANT =
       Pattern.compile("((?:GRANT|REVOKE) [\\w ,.*]+) (?:TO|FROM) (\\w+)");
   private static final Pattern SETTING =
-      Pattern.compile("(\\w+)(?: = (\\d+))?(?: MIN (\\d+) MAX (\\d+)|( CONST))?");
+      Pattern.compile("(\\w+)(?: = '?(\\w+)'?)?(?: MIN (\\d+) MAX (\\d+)|( CONST))?");
 
   private record User(String passwordHash, List<String> settings, List<String> grants) {}
 
@@ -40,12 +45,13 @@ final class UsersXml {
    */
   static String statements(String database, Function<Password, String> passwords) {
     String sql =
-        Template.read("clickhouse/migration-user.sql")
-            + Template.read("clickhouse/V102__users.sql")
+        Template.read("clickhouse/V102__users.sql")
             + Template.read("clickhouse/V103__optional_grants_of_users.sql")
             + Template.read("clickhouse/V111__detached_parts_for_users.sql")
             + Template.read("clickhouse/V113__typed_tables_for_users.sql")
-            + Template.read("clickhouse/V116__no_pruning_by_statistics_for_users.sql");
+            + Template.read("clickhouse/V116__no_pruning_by_statistics_for_users.sql")
+            + Template.read("clickhouse/V133__work_database_for_users.sql")
+            + Template.read("clickhouse/migration-user.sql");
     for (Password user : USERS) {
       sql =
           sql.replace(
@@ -119,9 +125,11 @@ final class UsersXml {
             element(name, element("min", setting.group(3)) + element("max", setting.group(4))));
       }
     }
-    if (user.equals(EmbeddedClickHouse.ANALYST)) {
+    if (user.equals(EmbeddedClickHouse.ANALYST) || user.equals("hookline_builder")) {
       values.append(element("workload", "default")); // see workloads.sql
       constraints.append(element("workload", "<const/>"));
+    }
+    if (user.equals(EmbeddedClickHouse.ANALYST)) {
       String bytes = Long.toString(EmbeddedClickHouse.maxAnalystMemory());
       values.append(element("max_memory_usage_for_user", bytes));
       constraints.append(element("max_memory_usage_for_user", "<const/>"));

@@ -18,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -33,12 +34,25 @@ import org.slf4j.LoggerFactory;
  * JVM's start. While there is no valid archive, processes record which classes they load, and
  * {@link #build} makes one from these lists. A process never fails for lack of an archive.
  *
+ * <p>Java 25's AOT cache would not be simpler, because a process writes its training data only when
+ * it exits in order, and a cache is refused unless options such as {@code --add-opens} match.
+ *
  * <p>The launcher script finds the commands' archive by the same name, compares its size with the
  * first word of the stamp file, and repeats {@link #requirePrivate}.
  */
 public final class ClassArchive {
   private static final Logger LOG = LoggerFactory.getLogger(ClassArchive.class);
-  private static final Duration DUMP_TIMEOUT = Duration.ofMinutes(5);
+
+  /** At the lowest priority, a dump gets about 1% of a busy core. */
+  private static final Duration DUMP_TIMEOUT = Duration.ofMinutes(30);
+
+  /**
+   * A prefix that runs a command at the lowest priority. A {@link ChildProcess} has its own
+   * session, and where Linux shares the CPU between sessions (autogroups), {@code nice} alone has
+   * no effect.
+   */
+  private static final List<String> LOWEST_PRIORITY =
+      List.of("/bin/sh", "-c", "echo 19 >/proc/self/autogroup; exec nice -n 19 \"$@\"", "sh");
 
   /** Enough for two copies of Hookline. */
   private static final int MAX_ARCHIVES = 12;
@@ -98,14 +112,23 @@ public final class ClassArchive {
    * Builds the archive if there are recordings, which takes several seconds. It gives up if another
    * process is building it, and only logs a failure.
    */
-  @SuppressWarnings("try") // the lock is held, but never referenced
   public void build() {
+    build(List.of());
+  }
+
+  /** Like {@link #build()}, but leaves the CPU to any other process that needs it. */
+  public void buildAtLowestPriority() {
+    build(LOWEST_PRIORITY);
+  }
+
+  @SuppressWarnings("try") // the lock is held, but never referenced
+  private void build(List<String> commandPrefix) {
     if (recordings().isEmpty()) {
       return;
     }
     try (DirectoryLock lock = DirectoryLock.take(requirePrivate(directory))) {
       if (!isValid()) {
-        dump();
+        dump(commandPrefix);
       }
       keepNewest(0, recordings());
       keepNewest(MAX_ARCHIVES, files(directory.getParent(), ".cds"));
@@ -114,11 +137,12 @@ public final class ClassArchive {
     }
   }
 
-  private void dump() throws IOException {
+  private void dump(List<String> commandPrefix) throws IOException {
     String inputs = inputs();
     Path unfinished = directory.resolve("unfinished.jsa");
     Path log = Files.writeString(directory.resolve("dump.log"), "");
-    List<String> command =
+    List<String> command = new ArrayList<>(commandPrefix);
+    command.addAll(
         List.of(
             Jvm.installedJava().toString(),
             "-Xshare:dump",
@@ -127,7 +151,7 @@ public final class ClassArchive {
             "-XX:SharedClassListFile=" + Files.write(directory.resolve("all.txt"), classes()),
             "-XX:SharedArchiveFile=" + unfinished,
             "-cp",
-            lib + "/*");
+            lib + "/*"));
     try (ChildProcess dump = ChildProcess.builder("class-archive", command).log(log).start()) {
       if (dump.awaitExit(DUMP_TIMEOUT) && dump.exitCode() == 0) {
         Files.move(unfinished, archive(), StandardCopyOption.ATOMIC_MOVE);

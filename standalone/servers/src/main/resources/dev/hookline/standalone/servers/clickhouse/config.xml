@@ -22,10 +22,10 @@
     <min_rows_to_fsync_after_merge>{{sync}}</min_rows_to_fsync_after_merge>
   </merge_tree>
 
-  <!-- As in a server's config.xml. -->
+  <!-- The first is as in a server's config.xml. For the second, see V133__work_database_for_users.sql. -->
   <access_control_improvements>
     <select_from_system_db_requires_grant>true</select_from_system_db_requires_grant>
-    <table_engines_require_grant>false</table_engines_require_grant>
+    <table_engines_require_grant>true</table_engines_require_grant>
   </access_control_improvements>
 
   <!-- No web page but ClickHouse's own SQL editor may reach the server through a browser.

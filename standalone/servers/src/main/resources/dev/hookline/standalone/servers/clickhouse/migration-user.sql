@@ -14,4 +14,18 @@ GRANT SELECT ON system.* TO hookline_migration;
 GRANT SET DEFINER ON hookline_auditor TO hookline_migration;
 GRANT SELECT, INSERT, CREATE, DROP, TRUNCATE, SHOW, SYSTEM VIEWS ON ${database}_own.* TO hookline_migration;
 GRANT SET DEFINER ON hookline_tables TO hookline_migration;
+GRANT CREATE DATABASE, SHOW ON ${database}_work.* TO hookline_migration;
+GRANT SET DEFINER ON hookline_analyst TO hookline_migration;
 
+-- Every engine that stays inside the server. "*" would include File and URL.
+GRANT TABLE ENGINE ON MergeTree, TABLE ENGINE ON ReplacingMergeTree, TABLE ENGINE ON AggregatingMergeTree,
+    TABLE ENGINE ON SummingMergeTree, TABLE ENGINE ON CoalescingMergeTree, TABLE ENGINE ON CollapsingMergeTree,
+    TABLE ENGINE ON VersionedCollapsingMergeTree, TABLE ENGINE ON ReplicatedMergeTree,
+    TABLE ENGINE ON ReplicatedReplacingMergeTree, TABLE ENGINE ON ReplicatedAggregatingMergeTree,
+    TABLE ENGINE ON Join, TABLE ENGINE ON Set, TABLE ENGINE ON Memory, TABLE ENGINE ON Null, TABLE ENGINE ON Merge,
+    TABLE ENGINE ON Buffer, TABLE ENGINE ON Log, TABLE ENGINE ON TinyLog, TABLE ENGINE ON StripeLog TO hookline_migration;
+
+
+-- The writer has those of V133__work_database_for_users.sql already.
+GRANT TABLE ENGINE ON Set, TABLE ENGINE ON Memory, TABLE ENGINE ON Null, TABLE ENGINE ON Merge, TABLE ENGINE ON Buffer,
+    TABLE ENGINE ON Log, TABLE ENGINE ON TinyLog, TABLE ENGINE ON StripeLog TO hookline_writer;

@@ -1,0 +1,2 @@
+-- every: 1h
+SELECT nothing FROM hookline_own.invoices

@@ -1,0 +1,4 @@
+from: invoices
+window: 1d
+columns:
+  total: sum(amount)

@@ -1,0 +1,1 @@
+{events: [{source: stripe, body: "not JSON"}], query: SELECT 1, rows: [[1]]}

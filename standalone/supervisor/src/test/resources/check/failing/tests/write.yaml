@@ -1,0 +1,1 @@
+{events: [], query: DROP TABLE hookline.normalized_events, rows: []}

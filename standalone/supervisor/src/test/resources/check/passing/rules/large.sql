@@ -1,0 +1,5 @@
+-- rule: large
+-- to: team
+-- expire: 1d
+-- text: {subject} is large
+SELECT id AS subject, 'large' AS cause FROM hookline_own.invoices_current WHERE org = {org:String} AND amount > 100

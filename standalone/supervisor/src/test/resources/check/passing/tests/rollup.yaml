@@ -1,0 +1,5 @@
+events:
+  - {source: stripe, body: {id: e2, type: invoice.paid, created: 1772445600, data: {object: {id: in_1, amount: 7}}}}
+  - {source: stripe, body: {id: e1, type: invoice.created, created: 1772442000, data: {object: {id: in_1, amount: 5}}}}
+query: SELECT toDate(window_start), total FROM hookline_own.daily
+rows: [[2026-03-02, 12]]
