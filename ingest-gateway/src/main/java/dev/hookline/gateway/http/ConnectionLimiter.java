@@ -49,6 +49,8 @@ final class ConnectionLimiter extends HttpConnectionFactory implements Connectio
 
   ConnectionLimiter(HttpConfiguration http, int maxConnections, GatewayMetrics metrics) {
     super(http);
+    // Each connection would get a trie of its own, which takes longer to search than to parse.
+    http.setHeaderCacheSize(0);
     this.metrics = metrics;
     this.maxConnections = maxConnections;
   }
