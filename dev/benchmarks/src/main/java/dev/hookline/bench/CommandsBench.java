@@ -111,7 +111,7 @@ public final class CommandsBench extends Benchmark {
 
     report.atMost("erase / storing", time("erase", "erase c7@example.org --yes") / storing, 0.5);
     report.atMost("rebuild / storing", time("rebuild", "rebuild") / storing, 0.5);
-    report.atMost("recover / storing", time("recover", "recover --yes") / storing, 1.5);
+    report.atMost("recover / storing", time("recover", "recover --yes") / storing, 1.0);
     String delete = "delete --org bench --source backend --yes";
     time(
         "delete ten events",
