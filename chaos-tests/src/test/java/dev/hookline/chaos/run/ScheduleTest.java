@@ -10,7 +10,9 @@ class ScheduleTest {
 
   @Test
   void theLongTestsInjectEveryKind() {
-    assertThat(List.of(EveryFaultIT.MAIN, EveryFaultIT.VARIED, ClusterIT.ON_ONE_HOST, RecoveryIT.SCHEDULE))
+    assertThat(
+            List.of(
+                EveryFaultIT.MAIN, EveryFaultIT.VARIED, ClusterIT.ON_ONE_HOST, RecoveryIT.SCHEDULE))
         .flatExtracting(Schedule::faults)
         .extracting(Fault::kind)
         .containsExactlyInAnyOrderElementsOf(FaultKinds.ALL);
