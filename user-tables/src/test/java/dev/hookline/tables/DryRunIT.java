@@ -62,7 +62,7 @@ class DryRunIT {
     database.server().close();
   }
 
-  /** The rows of "Schema changes" in docs/read/typed-tables.md. A semicolon is a line break. */
+  /** The rows of "Schema changes" in docs/reference/tables.md. A semicolon is a line break. */
   @ParameterizedTest(name = "{0}")
   @CsvSource(
       delimiter = '|',

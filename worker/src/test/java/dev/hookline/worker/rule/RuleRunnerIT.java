@@ -49,7 +49,7 @@ class RuleRunnerIT extends RuleFixture {
   void theSubscriptionOfTheDocsPostsTwoDeliveriesWithEqualContentTwice() throws Exception {
     Matcher example =
         Pattern.compile("(?s)-- rule: releases.*?(?=```)")
-            .matcher(Files.readString(ROOT.resolve("docs/read/alerts.md")));
+            .matcher(Files.readString(ROOT.resolve("docs/read/alert-rules.md")));
     assertThat(example.find()).isTrue();
     rule("releases", example.group());
     try (RuleRunner runner = runner("json")) {

@@ -164,7 +164,7 @@ class LocalStackIT {
                           "sum_of_normalized_events",
                           "sum_of_pull_requests",
                           "hidden_sum",
-                          "typed-tables.md#derived-tables")
+                          "derived-tables.md")
                       .doesNotContain("fill_events_by_hour"));
     }
     shell(
