@@ -19,7 +19,7 @@ class PrivilegesTest {
 
   @Test
   void theGuideGrantsEachSystemTableThatTheMigrationsGrant() throws IOException {
-    String guide = Files.readString(Checkout.root().resolve("docs/install/servers.md"));
+    String guide = Files.readString(Checkout.root().resolve("docs/install/clickhouse.md"));
 
     assertThat(systemGrants(guide))
         .hasSameElementsAs(systemGrants(statements(Schema.pipeline().migrations())));

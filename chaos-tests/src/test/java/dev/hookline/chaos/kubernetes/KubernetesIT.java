@@ -282,7 +282,7 @@ class KubernetesIT {
     report("an upgrade has failed");
   }
 
-  /** Stops the job, and recovers it with the steps of docs/install/kubernetes.md#operations. */
+  /** Stops the job, and recovers it with the steps of docs/operate/backup.md. */
   private void recoverAStoppedJob() {
     awaitCheckpoint();
     flink().stopWithSavepoint(Duration.ofSeconds(30));

@@ -8,12 +8,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import org.junit.jupiter.api.Test;
 
-/** Checks that the topic settings in docs/install/servers.md match those in the code. */
+/** Checks that the topic settings in docs/install/kafka.md match those in the code. */
 class TopicsDocTest {
 
   @Test
   void thePageHasTheTopicsOfTheContract() throws IOException {
-    assertThat(Files.readString(Checkout.root().resolve("docs/install/servers.md")))
+    assertThat(Files.readString(Checkout.root().resolve("docs/install/kafka.md")))
         .contains(
             "| | `" + Topics.WEBHOOK_EVENTS + "` | `" + Topics.WEBHOOK_EVENTS_DLQ + "` |\n",
             "| partitions | %1$d | %1$d |\n".formatted(Topics.DEFAULT_PARTITIONS),

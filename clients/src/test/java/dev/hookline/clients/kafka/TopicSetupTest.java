@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests the bounds of the topic settings that docs/install/servers.md lists. {@code WebhookLogIT}
+ * Tests the bounds of the topic settings that docs/install/kafka.md lists. {@code WebhookLogIT}
  * tests them on a real broker.
  */
 class TopicSetupTest {

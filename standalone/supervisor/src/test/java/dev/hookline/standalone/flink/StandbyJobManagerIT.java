@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests two JobManagers with ZooKeeper, set up as docs/install/servers.md describes. */
+/** Tests two JobManagers with ZooKeeper, set up as docs/install/standby.md describes. */
 class StandbyJobManagerIT {
   private static final Path ROOT = Checkout.root();
   private static final Path DIST = Checkout.dist();

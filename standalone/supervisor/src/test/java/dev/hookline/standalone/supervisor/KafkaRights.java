@@ -23,7 +23,7 @@ import org.apache.kafka.common.resource.Resource;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 
-/** Parses the Kafka ACLs that docs/install/servers.md lists for each component. */
+/** Parses the Kafka ACLs that docs/install/kafka.md lists for each component. */
 final class KafkaRights {
 
   private static final String HEAD = "| who | operations |\n| --- | --- |\n";
@@ -40,7 +40,7 @@ final class KafkaRights {
    * word.
    */
   static Map<String, List<AclBinding>> fromDocs() throws IOException {
-    String page = Files.readString(Checkout.root().resolve("docs/install/servers.md"));
+    String page = Files.readString(Checkout.root().resolve("docs/install/kafka.md"));
     assertThat(page).contains(HEAD);
     Map<String, List<AclBinding>> rights = new TreeMap<>();
     page.substring(page.indexOf(HEAD) + HEAD.length())

@@ -47,7 +47,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests Hookline's Kafka clients against a broker with SASL, where each user has only the ACLs that
- * docs/install/servers.md lists.
+ * docs/install/kafka.md lists.
  */
 class SaslKafkaIT {
 
