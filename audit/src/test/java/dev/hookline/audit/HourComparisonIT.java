@@ -63,7 +63,7 @@ class HourComparisonIT {
 
   @Test
   void theDocumentedDeletionLeavesNoHourAndNoDifference() throws IOException {
-    String page = Files.readString(Checkout.root().resolve("docs/operate/personal-data.md"));
+    String page = Files.readString(Checkout.root().resolve("docs/operate/store-less.md"));
     int start = page.indexOf("ALTER TABLE", page.indexOf("## Switch off hourly activity"));
     for (String statement : page.substring(start, page.indexOf(";\n```", start)).split(";", -1)) {
       database.run(statement.replace("hookline.", ""));

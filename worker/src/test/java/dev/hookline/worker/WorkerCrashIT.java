@@ -35,8 +35,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The crash table of docs/operate/monitoring.md#the-outbox. One worker has a rule and a destination
- * for each row, and each is stopped at its point. Then the worker, PostgreSQL and Kafka get
+ * The crash points of the outbox (docs/operate/outbox.md). One worker has a rule and a destination
+ * for each point, and each is stopped at its point. Then the worker, PostgreSQL and Kafka get
  * SIGKILL. The next worker has another locale and time zone.
  */
 class WorkerCrashIT {
