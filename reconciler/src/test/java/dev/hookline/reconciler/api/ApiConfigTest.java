@@ -7,6 +7,6 @@ import org.junit.jupiter.api.Test;
 class ApiConfigTest {
   @Test
   void theReferenceListsEverySetting() throws IOException {
-    ConfigurationPage.assertDocuments("Providers' APIs", ApiConfig.class);
+    ConfigurationPage.assertDocuments("Senders' APIs", ApiConfig.class);
   }
 }
