@@ -46,7 +46,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests the Helm chart on the cluster that KUBECONFIG names. It runs only with {@code ./hookline
- * test --kubernetes}, and CONTRIBUTING.md lists what it needs. The logs stay in {@code
+ * test --kubernetes}, and docs/internals/testing.md lists what it needs. The logs stay in {@code
  * target/kubernetes}.
  */
 @EnabledIfSystemProperty(
@@ -445,7 +445,9 @@ class KubernetesIT {
 
   private static String variable(String name, String pattern, String meaning) {
     String value = System.getenv().getOrDefault(name, "");
-    assertThat(value).as("set %s to %s; see CONTRIBUTING.md", name, meaning).matches(pattern);
+    assertThat(value)
+        .as("set %s to %s; see docs/internals/testing.md", name, meaning)
+        .matches(pattern);
     return value;
   }
 }

@@ -46,7 +46,7 @@ class MutantsTest {
 
   @Test
   void theDocsListExactlyTheseMutants() throws IOException {
-    String document = Files.readString(Checkout.root().resolve("chaos-tests/README.md"));
+    String document = Files.readString(Checkout.root().resolve("docs/internals/chaos-checkers.md"));
     List<String> listed =
         Pattern.compile(
                 "^\\| `([a-z0-9-]+)` \\|.*\\| ([A-Za-z]+(?:, [A-Za-z]+)*) \\|$", Pattern.MULTILINE)
