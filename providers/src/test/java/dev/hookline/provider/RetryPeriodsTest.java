@@ -30,7 +30,7 @@ class RetryPeriodsTest {
   void theManualStatesThePeriodsThatHooklineUses() throws IOException {
     Map<String, String> documented = new HashMap<>();
     Matcher row =
-        ROW.matcher(Files.readString(Checkout.root().resolve("docs/connect/providers.md")));
+        ROW.matcher(Files.readString(Checkout.root().resolve("docs/reference/retries.md")));
     while (row.find()) {
       String source =
           Providers.all().containsKey(row.group(2)) ? row.group(2) : "custom-" + row.group(2);

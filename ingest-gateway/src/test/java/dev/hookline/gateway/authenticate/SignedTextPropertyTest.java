@@ -201,7 +201,7 @@ class SignedTextPropertyTest implements EventPublisher {
             "", "payload=%s", "123a.b=1&payload=%s", "ab=1.c=&payload=%s&d=.177", "payload=%s+"));
   }
 
-  /** Leaves out the limits of docs/connect/custom-sources.md. */
+  /** Leaves out the limits of docs/reference/limits.md#signatures. */
   @Provide
   Arbitrary<Sent> usualDeliveries() {
     return deliveries(USUAL_IDS, WHOLE_TIMES, List.of("", "payload=%s"));

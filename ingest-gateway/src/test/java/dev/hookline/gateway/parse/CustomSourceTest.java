@@ -415,7 +415,7 @@ class CustomSourceTest implements EventPublisher {
       throws IOException {
     Matcher advice =
         Pattern.compile("For [\\w ]*" + sender + "[\\w ]*, start with `\\[(.*?)]`")
-            .matcher(Files.readString(Checkout.root().resolve("docs/connect/custom-sources.md")));
+            .matcher(Files.readString(Checkout.root().resolve("docs/connect/sdks.md")));
     assertThat(advice.find()).isTrue();
     String source = "custom-" + sender.toLowerCase(Locale.ROOT);
     configure(

@@ -72,7 +72,7 @@ public final class Configs {
         config.organisations());
   }
 
-  /** Snowplow and Amplitude have the descriptions from docs/connect/custom-sources.md. */
+  /** Snowplow and Amplitude have the descriptions from docs/connect/sdks.md. */
   private static OrganisationConfig sdks() {
     Map<String, List<WebhookSecret>> secrets = new HashMap<>();
     for (String sdk :

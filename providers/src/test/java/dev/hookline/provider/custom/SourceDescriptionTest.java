@@ -207,7 +207,7 @@ class SourceDescriptionTest {
   void theDocsSayWhatAShippedDescriptionWasCheckedAgainst(String source) throws IOException {
     Path root = Checkout.root();
 
-    assertThat(Files.readString(root.resolve("docs/connect/custom-sources.md")))
+    assertThat(Files.readString(root.resolve("docs/reference/sources.md")))
         .contains("| `" + source.substring(CustomSources.PREFIX.length()) + "` |");
   }
 }

@@ -83,6 +83,8 @@ class LocalStackIT {
   static void start() throws IOException {
     FileTree.delete(DIRECTORY);
     List<String> hookline = RunningStack.installArchive(DIRECTORY);
+    // The quickstart sends a sample from conf.
+    Files.createSymbolicLink(DIRECTORY.resolve("conf"), Path.of("my tools/conf"));
     Files.createFile(DIRECTORY.resolve(".variables"));
     alerts = new AlertsDemo(new PipelineDemo().alertScenario());
     stack =
@@ -106,8 +108,12 @@ class LocalStackIT {
   @ValueSource(
       strings = {
         "sink-clickhouse/docs/materialized-views.md",
+        "docs/quickstart.md",
+        "docs/connect/stripe.md",
         "docs/connect/own-webhooks.md",
+        "docs/connect/backend.md",
         "docs/connect/custom-sources.md",
+        "docs/connect/redact.md",
         "docs/connect/exports.md"
       })
   void everyCommandPrintsWhatTheGuideShows(String guide) throws IOException {
