@@ -54,7 +54,7 @@ class SqlDocIT {
   @Test
   void documentsEveryOption() throws IOException {
     ClickHouseTableFactory factory = new ClickHouseTableFactory();
-    String page = Files.readString(ROOT.resolve("sink-clickhouse-sql/README.md"));
+    String page = Files.readString(ROOT.resolve("sink-clickhouse/docs/sql-reference.md"));
 
     assertThat(
             Pattern.compile("(?m)^\\| `([a-z.-]+?)(\\.\\*)?` \\|")

@@ -107,6 +107,7 @@ class LocalStackIT {
   @Order(1)
   @ValueSource(
       strings = {
+        "sink-clickhouse/docs/summing-views.md",
         "sink-clickhouse/docs/materialized-views.md",
         "docs/quickstart.md",
         "docs/connect/stripe.md",
