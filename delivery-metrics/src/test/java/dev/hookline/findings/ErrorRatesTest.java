@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Measures the error rates of the shift test, and prints them for
- * delivery-metrics/docs/findings.md.
+ * delivery-metrics/docs/findings-reference.md.
  */
 @Tag("bulk")
 class ErrorRatesTest {

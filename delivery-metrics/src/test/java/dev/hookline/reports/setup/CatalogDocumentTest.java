@@ -35,9 +35,12 @@ class CatalogDocumentTest {
 
   @Test
   void eachRecipeOfTheGuideIsValidAndChangesSomething() throws Exception {
+    String pages =
+        Files.readString(ROOT.resolve("delivery-metrics/docs/catalog.md"))
+            + Files.readString(ROOT.resolve("delivery-metrics/docs/catalog-reference.md"));
     List<String> recipes =
         Pattern.compile("(?s)```yaml\n(.*?)```")
-            .matcher(Files.readString(ROOT.resolve("delivery-metrics/docs/catalog.md")))
+            .matcher(pages)
             .results()
             .map(block -> block.group(1))
             .toList();
