@@ -65,7 +65,7 @@
          Huge pages save about 4 % of CPU; a system without them ignores the option silently. -->
     <test.every.jvm>-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off</test.every.jvm>
 
-    <!-- The newest Flink that has a Kafka connector. -->
+    <!-- ADR 0008 says why Flink is held back. -->
     <flink.version>2.2.1</flink.version>
     <flink.connector.kafka.version>5.0.0-2.2</flink.connector.kafka.version>
     <kafka.clients.version>4.4.0</kafka.clients.version>
@@ -79,8 +79,7 @@
     <httpcore.version>5.5.1</httpcore.version>
     <jedis.version>8.0.2</jedis.version>
     <clickhouse.client.version>0.11.3</clickhouse.client.version>
-    <!-- 2.23 refuses overlong UTF-8, so the job would reject events that an earlier gateway has accepted. -->
-    <jackson.version>2.22.4</jackson.version>
+    <jackson.version>2.23.1</jackson.version>
     <micrometer.version>1.18.1</micrometer.version>
     <picocli.version>4.7.7</picocli.version>
     <commons.csv.version>1.14.1</commons.csv.version>
@@ -233,6 +232,7 @@
       <dependency><groupId>org.apache.httpcomponents.core5</groupId><artifactId>httpcore5</artifactId><version>${httpcore.version}</version></dependency>
       <dependency><groupId>org.apache.httpcomponents.core5</groupId><artifactId>httpcore5-h2</artifactId><version>${httpcore.version}</version></dependency>
       <dependency><groupId>org.ow2.asm</groupId><artifactId>asm</artifactId><version>9.11.1</version></dependency>
+      <dependency><groupId>com.google.guava</groupId><artifactId>guava</artifactId><version>33.8.0-jre</version></dependency>
       <dependency><groupId>org.apache.commons</groupId><artifactId>commons-compress</artifactId><version>1.28.0</version></dependency>
       <dependency><groupId>org.apache.commons</groupId><artifactId>commons-lang3</artifactId><version>3.22.0</version></dependency>
       <dependency><groupId>commons-codec</groupId><artifactId>commons-codec</artifactId><version>1.23.0</version></dependency>

@@ -29,7 +29,7 @@
       <!-- target/clicks.jar, for `flink run` -->
       <plugin>
         <artifactId>maven-shade-plugin</artifactId>
-        <version>3.6.0</version>
+        <version>3.6.2</version>
         <executions>
           <execution>
             <goals><goal>shade</goal></goals>

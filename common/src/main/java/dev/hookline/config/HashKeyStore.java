@@ -90,7 +90,7 @@ public record HashKeyStore(Optional<Path> connections, Map<String, String> envir
 
   private static SettingException error(String problem) {
     return new SettingException(
-        "", "the hash key " + problem + " (docs/operate/backup.md#the-hash-key)");
+        "", "the hash key " + problem + " (docs/reference/recovery.md#the-hash-key)");
   }
 
   /** Leaves out the environment, which holds secrets. */

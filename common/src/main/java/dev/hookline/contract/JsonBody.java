@@ -66,7 +66,7 @@ public final class JsonBody {
    *     percent-encoding
    */
   public static JsonParser parser(ContentType contentType, byte[] body) throws IOException {
-    return FACTORY.createParser(new SurrogateReplacingStream(json(contentType, body)));
+    return FACTORY.createParser(new LenientJsonStream(json(contentType, body)));
   }
 
   /**

@@ -250,7 +250,7 @@ public class CustomProvider implements Provider {
           Identification.Unidentified.Cause.AMBIGUOUS,
           "the signed text is ambiguous: "
               + ambiguity.get()
-              + " (docs/connect/custom-sources.md#ambiguous-signed-texts)");
+              + " (docs/reference/sources.md#ambiguous-signed-texts)");
     }
     Optional<Identification.Unidentified> typeError =
         description.optional().contains(Label.TYPE)

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  * Checks that a request's signed text, such as {@code {id}.{timestamp}.{body}}, can be split into
  * its parts in only one way. Otherwise an attacker could move characters between the parts without
  * invalidating the signature, and so turn text that a user wrote inside a payload into a forged
- * event. See docs/connect/custom-sources.md#ambiguous-signed-texts.
+ * event. See docs/reference/sources.md#ambiguous-signed-texts.
  */
 final class SignedText {
 

@@ -179,8 +179,8 @@ public final class FieldReader {
 
   /**
    * Decodes the current string token from the raw bytes. Jackson's own decoding is avoided, because
-   * it reads malformed UTF-8 such as {@code C1 81} as ASCII, which could make two different ids
-   * equal.
+   * it reads malformed UTF-8 such as {@code C1 81} as a valid character, which could make two
+   * different ids equal.
    */
   private String string() throws IOException {
     int start = (int) parser.currentTokenLocation().getByteOffset();
@@ -193,22 +193,24 @@ public final class FieldReader {
    * bytes for the closing quote, because the parser would allocate the whole string to report its
    * length.
    */
-  private boolean isOverlong() {
+  private boolean isOverlong() throws MalformedBodyException {
     long opening = parser.currentTokenLocation().getByteOffset();
     if (opening < 0) {
       return true;
     }
     int limit = (int) Math.min(json.length, opening + 1 + MAX_VALUE_BYTES + 1);
+    boolean hasSurrogate = false;
     for (int i = (int) opening + 1; i < limit; i++) {
       if (json[i] == '"') {
+        if (hasSurrogate) {
+          throw new MalformedBodyException("not well-formed JSON near byte " + i);
+        }
         return false;
       }
-      // The parser can skip an encoded surrogate, but fails to decode it. The gateway must accept
-      // such a body whichever fields it reads, so it leaves the string unread.
-      if (firstValues != null
-          && json[i] == (byte) 0xED
-          && i + 1 < limit
-          && json[i + 1] >= (byte) 0xA0) {
+      // A string with an encoded surrogate cannot be read, and event ids depend on that. The
+      // gateway must accept such a body whichever fields it reads, so it leaves the string unread.
+      hasSurrogate |= json[i] == (byte) 0xED && i + 1 < limit && json[i + 1] >= (byte) 0xA0;
+      if (hasSurrogate && firstValues != null) {
         isDecodable = false;
         return true;
       }

@@ -209,6 +209,6 @@ public final class TimeFormat {
     return new SettingException(
         "timeFormat",
         problem
-            + "; write it like M/d/yyyy H:mm or dd/MMM/yy h:mm a (docs/read/typed-tables.md#time-formats)");
+            + "; write it like M/d/yyyy H:mm or dd/MMM/yy h:mm a (docs/reference/tables.md#time-formats)");
   }
 }

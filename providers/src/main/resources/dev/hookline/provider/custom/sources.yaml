@@ -185,7 +185,7 @@ sources:
     retriesDiffer: true
 
 # How long each sender retries a failed delivery, unless the user's description says otherwise. A longer outage is a
-# gap. 0s stands for retries at unknown intervals. docs/connect/providers.md#how-long-senders-retry has the evidence.
+# gap. 0s stands for retries at unknown intervals. docs/reference/retries.md has the evidence.
 retriesFor:
   github: never
   gitlab: never
@@ -219,7 +219,7 @@ retriesFor:
   custom-demo-shop: forever
 
 # The fields that hold a credential, or a link that opens without a login, by source and event type. They are stored
-# as null, also if the user has described the source. docs/connect/custom-sources.md#credentials lists them.
+# as null, also if the user has described the source. docs/reference/sources.md#credentials lists them.
 credentials:
   custom-stripe:
     "*":

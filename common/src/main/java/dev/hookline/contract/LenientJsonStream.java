@@ -8,11 +8,14 @@ import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 
 /**
- * Streams JSON, and replaces each escaped unpaired surrogate with an escaped U+FFFD. RFC 8259
- * (section 8.2) allows unpaired surrogates, but the parser rejects them in field names. Offsets
- * stay the same, and the body is neither changed nor copied.
+ * Streams JSON to the parser, without two things that it rejects and accepted events may contain.
+ * Offsets stay the same, and the body is neither changed nor copied.
+ *
+ * <p>An escaped unpaired surrogate, which RFC 8259 (section 8.2) allows, becomes an escaped U+FFFD.
+ * A UTF-8 sequence that is overlong, a surrogate or beyond Unicode gets a valid first byte. Stored
+ * values are decoded from the body itself, where such a sequence becomes U+FFFD.
  */
-final class SurrogateReplacingStream extends InputStream {
+final class LenientJsonStream extends InputStream {
   private static final byte[] REPLACEMENT = "\\ufffd".getBytes(US_ASCII);
   private static final int ESCAPE_LENGTH = REPLACEMENT.length;
   private static final VarHandle EIGHT_BYTES =
@@ -29,7 +32,7 @@ final class SurrogateReplacingStream extends InputStream {
    */
   private int unpaired = -ESCAPE_LENGTH;
 
-  SurrogateReplacingStream(byte[] json) {
+  LenientJsonStream(byte[] json) {
     this.json = json;
   }
 
@@ -47,6 +50,7 @@ final class SurrogateReplacingStream extends InputStream {
     int start = position;
     position += Math.min(length, json.length - start);
     System.arraycopy(json, start, buffer, offset, position - start);
+    replaceLeadBytes(buffer, offset, start);
     replace(buffer, offset, start);
     for (int i = nextBackslash(scanned); i < position; i = nextBackslash(scanned)) {
       char escaped = escapedAt(i);
@@ -62,6 +66,34 @@ final class SurrogateReplacingStream extends InputStream {
     }
     scanned = Math.max(scanned, position);
     return position - start;
+  }
+
+  private void replaceLeadBytes(byte[] buffer, int offset, int start) {
+    int i = start;
+    while (i < position) {
+      if (i + Long.BYTES <= position
+          && ((long) EIGHT_BYTES.get(json, i) & (LOWEST_BITS << 7)) == 0) {
+        i += Long.BYTES;
+        continue;
+      }
+      if (json[i] < 0 && i + 1 < json.length) {
+        buffer[offset + i - start] = (byte) validLead(json[i] & 0xFF, json[i + 1] & 0xFF);
+      }
+      i++;
+    }
+  }
+
+  /** Returns a first byte of the same length that may precede the second (Unicode, table 3-7). */
+  private static int validLead(int lead, int second) {
+    return switch (lead) {
+      case 0xC0, 0xC1 -> 0xC2;
+      case 0xE0 -> second < 0xA0 ? 0xE1 : lead;
+      case 0xED -> second > 0x9F ? 0xE1 : lead;
+      case 0xF0 -> second < 0x90 ? 0xF1 : lead;
+      case 0xF4 -> second > 0x8F ? 0xF1 : lead;
+      case 0xF5, 0xF6, 0xF7 -> 0xF1;
+      default -> lead;
+    };
   }
 
   private int nextBackslash(int from) {
