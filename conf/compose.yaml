@@ -25,7 +25,7 @@ clickhouse:
   jobPassword: "${HOOKLINE_JOB_PASSWORD:-}"
   migrationUser: "${HOOKLINE_MIGRATION_USER:-}"
   migrationPassword: "${HOOKLINE_MIGRATION_PASSWORD:-}"
-  # for replicated tables: docs/install/servers.md#replicated-clickhouse
+  # for replicated tables: docs/install/replicated-clickhouse.md
   cluster: "${HOOKLINE_CLICKHOUSE_CLUSTER:-}"
 # with the `outbox` profile: postgresql://127.0.0.1:5432/hookline
 outbox:

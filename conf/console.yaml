@@ -12,7 +12,7 @@ demoMarker: "${HOOKLINE_DEMO_MARKER:-}"
 readToken: "${HOOKLINE_READ_TOKEN:-}"
 # grants access to /metrics only; at least 16 characters
 metricsToken: "${HOOKLINE_METRICS_TOKEN:-}"
-# single sign-on through a proxy: docs/install/access.md#sign-on
+# single sign-on through a proxy: docs/install/sign-on.md
 #signOn: {proxies: [127.0.0.1], peopleGroup: hookline-people}
 # 'visible' shows logins and payloads
 people: "${HOOKLINE_PEOPLE:-hidden}"

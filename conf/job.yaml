@@ -11,5 +11,5 @@ clickhouse:
   # directory for blocks whose data ClickHouse rejects
   rejectedBlocksDirectory: "${HOOKLINE_REJECTED_BLOCKS_DIR:-}"
 windows:
-  # 'off' records no hourly activity per person (docs/operate/personal-data.md#store-less)
+  # 'off' records no hourly activity per person (docs/operate/store-less.md)
   hourlyActivity: "${HOOKLINE_HOURLY_ACTIVITY:-on}"

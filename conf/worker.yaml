@@ -1,4 +1,4 @@
-# The worker's settings (docs/operate/monitoring.md#the-worker).
+# The worker's settings (docs/reference/worker.md).
 # The worker audits new events and fills the typed tables, for which it needs the writer's password, and it checks
 # the connected providers for missed deliveries. If an outbox is configured, it also runs the alert rules in rules/
 # and sends their messages. An application, such as the delivery metrics, adds tasks of its own.
@@ -21,11 +21,11 @@ erasure:
   directory: "${HOOKLINE_ERASURE_DIR:-}"
   key: "${HOOKLINE_ERASURE_KEY:-}"
 flink: "${HOOKLINE_FLINK:-http://127.0.0.1:8082}"
-# The admin port of each gateway, from which the worker learns of outages (docs/connect/providers.md#gaps-after-an-outage).
+# The admin port of each gateway, from which the worker learns of outages (docs/connect/gaps.md).
 admin: "${HOOKLINE_ADMIN:-}"
-# How long payloads are kept, such as 90d. If empty, they are kept forever (docs/operate/personal-data.md#store-less).
+# How long payloads are kept, such as 90d. If empty, they are kept forever (docs/operate/store-less.md).
 payloadRetention: "${HOOKLINE_PAYLOAD_RETENTION:-}"
-# How long events are kept after their own time, such as 400d. If empty, forever (docs/operate/personal-data.md#delete-old-events).
+# How long events are kept after their own time, such as 400d. If empty, forever (docs/operate/delete-events.md#delete-old-events).
 eventRetention: "${HOOKLINE_EVENT_RETENTION:-}"
 # eventRetentionBySource: {stripe: 3650d, segment: 90d, github: forever}
 backup:

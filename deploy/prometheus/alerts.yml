@@ -53,7 +53,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: The job runs, but makes no progress on a partition in which events wait.
-          runbook: Run 'hookline status' for the partition. Then follow docs/operate/troubleshooting.md#a-partition-is-stalled.
+          runbook: Run 'hookline status' for the partition. Then follow docs/operate/stopped-job.md#a-partition-is-stalled.
 
       - alert: HooklineBlockRejected
         expr: hookline_pipeline_job_blocked == 1
@@ -61,14 +61,14 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: ClickHouse keeps rejecting a block of rows, so no new event is counted.
-          runbook: Run 'hookline status' for the block and the error. Then follow docs/operate/troubleshooting.md#clickhouse-rejects-a-block.
+          runbook: Run 'hookline status' for the block and the error. Then follow docs/operate/stopped-job.md#clickhouse-rejects-a-block.
 
       - alert: HooklineBlocksSkipped
         expr: hookline_pipeline_skipped_blocks > 0
         labels: {severity: warning}
         annotations:
           summary: The rows of skipped blocks are missing in ClickHouse.
-          runbook: Insert the blocks and delete their files, as docs/operate/troubleshooting.md#clickhouse-rejects-a-block says.
+          runbook: Insert the blocks and delete their files, as docs/operate/stopped-job.md#clickhouse-rejects-a-block says.
 
       - alert: HooklineDataBehind
         expr: hookline_pipeline_lag_seconds > 180 or hookline_pipeline_facts_age_seconds > 180
@@ -94,7 +94,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: No audit shows that the data is complete.
-          runbook: Run 'hookline status', check the worker's task audit, and follow docs/operate/monitoring.md#the-continuous-audit.
+          runbook: Run 'hookline status', check the worker's task audit, and follow docs/reference/audit.md#the-continuous-audit.
 
       - alert: HooklineAuditFailed
         expr: hookline_pipeline_audit_ok == 0 unless hookline_pipeline_audit_lost > 0

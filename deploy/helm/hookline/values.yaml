@@ -133,7 +133,7 @@ worker:
 console:
   # Behind an Ingress: {allowedHosts: [hookline.example.org]}
   settings: {}
-  # further containers of the pod, such as the proxy for sign-on (docs/install/access.md#sign-on). The Service gets their `ports`.
+  # further containers of the pod, such as the proxy for sign-on (docs/install/sign-on.md). The Service gets their `ports`.
   sidecars: []
   # The heap has 256 MiB.
   resources:

@@ -45,7 +45,7 @@ const REASONS = {
   ],
   ambiguous: [
     "The signed text is ambiguous",
-    "Another delivery could have the same signature. See docs/connect/custom-sources.md#ambiguous-signed-texts.",
+    "Another delivery could have the same signature. See docs/reference/sources.md#ambiguous-signed-texts.",
   ],
   "wrong-source": [
     "The URL of another source",

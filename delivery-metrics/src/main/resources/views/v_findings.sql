@@ -1,4 +1,4 @@
--- Notable changes in the metrics, as last computed. delivery-metrics/docs/findings.md describes the method.
+-- Notable changes in the metrics, as last computed. delivery-metrics/docs/findings-reference.md describes the method.
 CREATE VIEW ${database}.v_findings
 (
     org            LowCardinality(String) COMMENT 'organisation',

@@ -100,7 +100,7 @@ public final class WorkDatabase {
                 + " can fill the server's memory with a Memory table; turn on table_engines_require_grant");
       }
     } catch (MigrationException | ClickHouseException e) {
-      lines.add("warning: " + e.getMessage() + "; see docs/install/servers.md#clickhouse");
+      lines.add("warning: " + e.getMessage() + "; see docs/install/clickhouse.md");
     }
     return lines;
   }
@@ -114,7 +114,8 @@ public final class WorkDatabase {
     for (String view : writer.strings(REFRESHING)) {
       String name = nameFor(writer.database()) + "." + SqlQuotes.identifier(view);
       writer.execute(Sql.of("SYSTEM STOP VIEW " + name));
-      lines.add("stopped the refreshable view " + name + "; see docs/read/build.md#limits");
+      lines.add(
+          "stopped the refreshable view " + name + "; see docs/reference/limits.md#the-builder");
     }
     return lines;
   }

@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 import org.eclipse.jetty.util.InetAddressSet;
 
 /**
- * Sign-on through a proxy, described in docs/install/access.md#sign-on.
+ * Sign-on through a proxy, described in docs/install/sign-on.md.
  *
  * @param proxies the IP addresses or CIDR ranges whose headers are trusted
  * @param userHeader the header with the user's name

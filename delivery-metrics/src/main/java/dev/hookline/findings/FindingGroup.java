@@ -11,7 +11,8 @@ import java.util.Optional;
 
 /**
  * A main finding together with the findings that are its effects, such as a service's stall and the
- * resulting drop in its team's deployments. delivery-metrics/docs/findings.md has the rules.
+ * resulting drop in its team's deployments. delivery-metrics/docs/findings-reference.md has the
+ * rules.
  */
 record FindingGroup(Finding main, List<Finding> effects) {
 

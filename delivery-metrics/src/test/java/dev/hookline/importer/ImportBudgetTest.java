@@ -29,8 +29,8 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Counts the API requests of a large organisation's import, without storing anything. All
- * repositories are alike, so a few stand in for 200. delivery-metrics/docs/metric-limits.md has
- * the option for all 200.
+ * repositories are alike, so a few stand in for 200. delivery-metrics/docs/metric-limits.md has the
+ * option for all 200.
  */
 @Tag("bulk")
 class ImportBudgetTest {

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 
 /**
  * A parsed alert rule. Its file has a header of {@code -- key: value} lines, followed by one
- * SELECT; see docs/read/alerts.md#write-a-rule.
+ * SELECT; see docs/read/alert-rules.md.
  */
 public final class AlertRule {
   /**

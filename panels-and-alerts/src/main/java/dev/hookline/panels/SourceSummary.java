@@ -42,7 +42,7 @@ public record SourceSummary(
    * Returns the warning that the times of some events could not be read, with advice on what to do.
    */
   public static String unreadableTimes(long events) {
-    return "the time of %s could not be read, so the time of receipt is stored instead. For later events, check 'time' in the description, and compare its values with docs/read/typed-tables.md#times; one without an offset needs 'timeZone'"
+    return "the time of %s could not be read, so the time of receipt is stored instead. For later events, check 'time' in the description, and compare its values with docs/reference/tables.md#times; one without an offset needs 'timeZone'"
         .formatted(Numbers.count(events, "event"));
   }
 }

@@ -82,7 +82,7 @@ record GitHubHook(String name, String path, Instant createdAt) {
         hooks.add(new GitHubHook(name, owner + "/hooks/" + name, time(hook, "/created_at")));
       } else {
         problems.accept(
-            "hook %s of %s is inactive; activate it, then backfill the gap (docs/connect/providers.md#missed-deliveries)"
+            "hook %s of %s is inactive; activate it, then backfill the gap (docs/connect/gaps.md#missed-deliveries)"
                 .formatted(name, owner));
       }
     }

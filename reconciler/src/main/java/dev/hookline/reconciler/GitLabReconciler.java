@@ -128,7 +128,7 @@ public final class GitLabReconciler {
     reportUnrecovered(state, keptFrom);
     if (hook.disabled()) {
       problems.add(
-          "GitLab has disabled %s; send a test request in its settings. After 7 days, backfill the gap (docs/connect/providers.md#missed-deliveries)"
+          "GitLab has disabled %s; send a test request in its settings. After 7 days, backfill the gap (docs/connect/gaps.md#missed-deliveries)"
               .formatted(hook.path()));
       return;
     }
@@ -140,7 +140,7 @@ public final class GitLabReconciler {
     if (gap.isPresent() && gap.get().end().getEpochSecond() > from.getEpochSecond()) {
       from = gap.get().end().truncatedTo(ChronoUnit.SECONDS);
       problems.add(
-          "hook %s may lack events before %s, because %s; 7 days after that time, backfill the gap (docs/connect/providers.md#missed-deliveries)"
+          "hook %s may lack events before %s, because %s; 7 days after that time, backfill the gap (docs/connect/gaps.md#missed-deliveries)"
               .formatted(hook.name(), from, gap.get().reason()));
     }
     // GitLab may not have logged the newest deliveries yet.

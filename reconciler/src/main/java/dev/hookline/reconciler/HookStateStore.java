@@ -47,7 +47,7 @@ record HookStateStore(ClickHouseClient writer, String org, String source, String
     Optional<Check> lastCheck = lastCheck();
     if (lastCheck.isPresent() && lastCheck.get().until().isBefore(keptFrom)) {
       problems.accept(
-          "hook %s was not checked since %s, and the provider no longer lists that time; backfill the gap (docs/connect/providers.md#missed-deliveries)"
+          "hook %s was not checked since %s, and the provider no longer lists that time; backfill the gap (docs/connect/gaps.md#missed-deliveries)"
               .formatted(hook, lastCheck.get().until()));
       return Optional.empty();
     }

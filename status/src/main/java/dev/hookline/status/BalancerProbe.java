@@ -23,7 +23,7 @@ final class BalancerProbe {
         return Optional.empty();
       }
       return Optional.of(
-          "%s balances between ClickHouse servers, which stalls the worker and can mislead the sink: use one replica; see docs/install/servers.md#behind-a-proxy"
+          "%s balances between ClickHouse servers, which stalls the worker and can mislead the sink: use one replica; see docs/install/clickhouse.md#behind-a-proxy"
               .formatted(clickHouse.url()));
     } catch (ClickHouseException e) {
       return Optional.of("it is unknown whether ClickHouse has a load balancer: " + e.getMessage());

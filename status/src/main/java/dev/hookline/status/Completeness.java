@@ -79,9 +79,9 @@ public record Completeness(
           + " 'hookline up --detach'. Then run 'hookline recover', with '--backup latest' if there is a backup.";
 
   private static final String UNFIT =
-      "Some values do not fit the type of their column, so they are NULL and sums leave them out: %s. Change the type and run 'hookline migrate', or see docs/read/typed-tables.md#values-that-do-not-fit.";
+      "Some values do not fit the type of their column, so they are NULL and sums leave them out: %s. Change the type and run 'hookline migrate', or see docs/reference/tables.md#values-that-do-not-fit.";
   private static final String ROUNDED =
-      "Some values have more decimal places than their column, which has rounded them, so sums are not exact: %s. Give the type more decimal places and run 'hookline migrate', or see docs/operate/upgrade.md#decimals.";
+      "Some values have more decimal places than their column, which has rounded them, so sums are not exact: %s. Give the type more decimal places and run 'hookline migrate', or see docs/reference/upgrade-steps.md#decimals.";
 
   private static final String LATE_EVENTS =
       "%s_current leaves out %s that got an event after the deletion: %s. That is right for a delayed update. If a type restores an object, add it to 'restoredBy' in the table's file, and run 'hookline migrate'.";
@@ -89,13 +89,13 @@ public record Completeness(
       ": some payloads could not be read (expired, erased, never stored, malformed, or with an array of over 10,000 elements), so their rows lack values. The Pipeline page counts them.";
 
   private static final String LOST_VALUES =
-      "Some rows of %s lack values, because a payload has an array of over 10,000 elements, is malformed or was never stored. See docs/read/typed-tables.md#payloads-that-cannot-be-read.";
+      "Some rows of %s lack values, because a payload has an array of over 10,000 elements, is malformed or was never stored. See docs/reference/tables.md#payloads-that-cannot-be-read.";
 
   private static final String UNREADABLE_TIMES =
-      "Some events of %s have a time that could not be read. They lose in the current state, but rollups and filters count them at their time of receipt. Correct 'time', 'timeZone' or 'timeFormat' in the source's description, and then delete or accept these events: docs/read/typed-tables.md#unreadable-event-times.";
+      "Some events of %s have a time that could not be read. They lose in the current state, but rollups and filters count them at their time of receipt. Correct 'time', 'timeZone' or 'timeFormat' in the source's description, and then delete or accept these events: docs/reference/tables.md#unreadable-event-times.";
 
   private static final String LOSING_DELETIONS =
-      "%s_current still shows %s whose last event is a deletion, because the deletion has an older time or version than another event. If the sender's deletions repeat an old time of modification, correct the source's 'time' or the table's 'version': docs/read/typed-tables.md#deletions-that-lose.";
+      "%s_current still shows %s whose last event is a deletion, because the deletion has an older time or version than another event. If the sender's deletions repeat an old time of modification, correct the source's 'time' or the table's 'version': docs/reference/tables.md#deletions-that-lose.";
 
   private static final String UNLISTED_TYPES =
       "%s_current misses the events of %s, which have the key of one of its objects. Write '%s' in the table's file, or '%s' to leave them out on purpose, and run 'hookline migrate'.";

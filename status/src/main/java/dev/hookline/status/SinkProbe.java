@@ -23,7 +23,7 @@ final class SinkProbe {
   private static final String NOT_WRITTEN = "BlockNotWrittenException: ";
 
   private static final String INEXACT_VIEW =
-      "a materialized view may count rows twice or miss them: %s. See sink-clickhouse/docs/materialized-views.md, or replace the view with a derived table (docs/read/typed-tables.md#derived-tables)";
+      "a materialized view may count rows twice or miss them: %s. See sink-clickhouse/docs/materialized-views.md, or replace the view with a derived table (docs/read/derived-tables.md)";
 
   /**
    * A sink that is retrying an insert counts as blocked once the last checkpoint is this old.

@@ -26,7 +26,7 @@ public final class WorkerProbe {
   private static final Duration WATERMARK_TIMEOUT = Duration.ofSeconds(10);
 
   private static final String STALLED =
-      "Accepted events wait in the Kafka partitions %s, where the running job makes no progress. Check that its TaskManagers reach every broker, and then restart them; see docs/operate/troubleshooting.md#a-partition-is-stalled.";
+      "Accepted events wait in the Kafka partitions %s, where the running job makes no progress. Check that its TaskManagers reach every broker, and then restart them; see docs/operate/stopped-job.md#a-partition-is-stalled.";
 
   private final URI worker;
 

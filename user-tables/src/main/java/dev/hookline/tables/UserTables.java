@@ -154,7 +154,7 @@ public final class UserTables {
           .forEach(
               column ->
                   warnings.accept(
-                      "warning: the %s column of %s may still hold credentials, because some of its payloads are gone; remove the column (docs/read/typed-tables.md)"
+                      "warning: the %s column of %s may still hold credentials, because some of its payloads are gone; remove the column (docs/reference/tables.md)"
                           .formatted(column, view(table.name()))));
     }
     if (!tables.isEmpty()) {

@@ -49,7 +49,7 @@ final class AuditPrinter {
     }
     if (report.failedFields().contains("duplicates")) {
       out.accept(
-          "  'hookline recover' keeps rows that differ in time or type; see docs/reference/guarantees.md#senders");
+          "  'hookline recover' keeps rows that differ in time or type; see docs/reference/limits.md#counting-each-event-once");
     }
     // If stored rows have been lost, the command prints different advice, because that repair may
     // need a backup.

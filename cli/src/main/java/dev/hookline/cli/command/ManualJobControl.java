@@ -58,7 +58,7 @@ final class ManualJobControl implements JobControl {
   public void stop() throws InterruptedException {
     requireKnownState();
     print.accept(
-        "Stop the job now, and keep it stopped. docs/operate/backup.md#recover has the commands for Docker"
+        "Stop the job now, and keep it stopped. docs/operate/recover.md has the commands for Docker"
             + " and Kubernetes. This command continues a minute later.");
     long[] lastSeen = {sleeper.nanoTime()};
     await(

@@ -91,7 +91,7 @@ final class QueryHelp {
       case ClickHouseException.UNKNOWN_TABLE ->
           "Name Hookline's views with their database, as in hookline.v_events.";
       case ClickHouseException.ACCESS_DENIED ->
-          "The builder reads only views, and creates only views and MergeTree tables; see docs/read/build.md#limits.";
+          "The builder reads only views, and creates only views and MergeTree tables; see docs/reference/limits.md#the-builder.";
       case UNSUPPORTED_IN_MATERIALIZED_VIEW ->
           "Create a view, or run CREATE OR REPLACE TABLE on a schedule of your own.";
       default -> "";

@@ -60,7 +60,7 @@ public final class ReconcileCommand extends InstallationCommand {
       throw HooklineException.error(
           acceptsLoss
               ? "--accept-loss is only for jira"
-              : "Jira lists no deliveries; import what is missing, or pass --accept-loss (docs/connect/providers.md#missed-deliveries-of-jira)");
+              : "Jira lists no deliveries; import what is missing, or pass --accept-loss (docs/connect/jira.md#retries)");
     }
     if (acceptsLoss) {
       return acceptLoss();

@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
     footer = {
       "",
       "The job must be running. If the command is interrupted, run it again."
-          + " See docs/connect/custom-sources.md#credentials.",
+          + " See docs/reference/sources.md#credentials.",
       "The fields of --json: payloads, removed.",
       "Exit code 0: removed; 1: you did not confirm, so nothing was changed; 2: incomplete."
     })

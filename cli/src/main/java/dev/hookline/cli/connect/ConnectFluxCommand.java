@@ -8,7 +8,7 @@ final class ConnectFluxCommand extends ConnectSecretCommand {
     super(
         "flux",
         """
-        Set env and eventSources, and apply this in each cluster (docs/connect/providers.md#flux).
+        Set env and eventSources, and apply this in each cluster (docs/connect/flux.md).
         ---
         apiVersion: v1
         kind: Secret

@@ -40,7 +40,7 @@ public class ConnectGitHubCommand extends InstallationCommand {
         Payload URL    %s/webhooks/github/%s
         Content type   application/json
         Secret         %s
-        Events         Send me everything, or those in docs/connect/providers.md#a-webhook-without-an-app
+        Events         Send me everything, or those in docs/connect/github.md#a-webhook-without-an-app
       'hookline status --all' shows when the secret last matched.
       """;
 

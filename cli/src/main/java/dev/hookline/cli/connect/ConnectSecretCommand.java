@@ -251,7 +251,7 @@ public abstract class ConnectSecretCommand extends InstallationCommand {
                   http_config: {authorization: {credentials: "{secret}"}}
           In Grafana, add a Webhook integration to the contact point, with that URL and those credentials.
           An alert with the labels severity=critical and service=NAME is an incident of that service.
-          For other labels, see docs/connect/providers.md#alertmanager-and-grafana.
+          For other labels, see docs/connect/alertmanager.md.
           """);
     }
   }

@@ -28,7 +28,7 @@ class ConnectSenderCommand extends ConnectSecretCommand {
 
   static final String INSTRUCTIONS =
       """
-      Add a webhook at the sender (docs/connect/own-webhooks.md).
+      Add a webhook at the sender (docs/connect/providers.md).
         URL      {url}/webhooks/{source}/{org}
         Secret   {secret}
       If the sender issues a secret of its own, store that:
@@ -37,7 +37,7 @@ class ConnectSenderCommand extends ConnectSecretCommand {
 
   private static final String TOKEN_INSTRUCTIONS =
       """
-      Add a webhook at the sender (docs/connect/custom-sources.md#tokens).
+      Add a webhook at the sender (docs/reference/sources.md#tokens).
         URL      {url}/webhooks/{source}/{org}
         Token    {secret}
       Send the token in the header Authorization, or as the password of Basic with any user name.

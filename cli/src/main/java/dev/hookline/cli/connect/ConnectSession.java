@@ -226,7 +226,7 @@ public record ConnectSession(
       return true;
     }
     terminal.print(
-        "Copy %s to the gateway and the worker (docs/connect/providers.md#containers)."
+        "Copy %s to the gateway and the worker (docs/connect/providers.md#what-is-stored)."
             .formatted(store.file(key, "yaml")));
     return hasSecrets(names);
   }

@@ -51,7 +51,9 @@ public final class HashKeyCheck {
     try {
       key = Optional.of(keys.read());
       cause =
-          "the hash key has the id " + key.get().id() + " (docs/operate/backup.md#the-hash-key)";
+          "the hash key has the id "
+              + key.get().id()
+              + " (docs/reference/recovery.md#the-hash-key)";
       missing.remove(key.get().id());
     } catch (SettingException e) {
       cause = e.getMessage();
@@ -72,7 +74,7 @@ public final class HashKeyCheck {
       List<String> others = stored.stream().filter(id -> !id.equals(key.id())).toList();
       if (!others.isEmpty()) {
         log.accept(
-            "warning: the hash key has the id %s, so the values that were hashed with %s can be neither joined nor erased (docs/operate/backup.md#the-hash-key)"
+            "warning: the hash key has the id %s, so the values that were hashed with %s can be neither joined nor erased (docs/reference/recovery.md#the-hash-key)"
                 .formatted(key.id(), others));
       }
       return Optional.of(key);

@@ -174,7 +174,7 @@ public final class InstallationMigrator {
     for (String topicId : installation.requireWriter().strings(newest)) {
       if (otherTopics.containsKey(topicId)) {
         throw HooklineException.error(
-            "kafka.prefix (HOOKLINE_KAFKA_PREFIX) selects the topic %s, but the stored events came from %s, which may hold unread events; set the previous prefix, or see docs/install/servers.md#change-the-prefix"
+            "kafka.prefix (HOOKLINE_KAFKA_PREFIX) selects the topic %s, but the stored events came from %s, which may hold unread events; set the previous prefix, or see docs/install/several-installations.md#change-the-prefix"
                 .formatted(installation.kafka().topic(), otherTopics.get(topicId)));
       }
     }

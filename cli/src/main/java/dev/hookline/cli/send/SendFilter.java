@@ -135,7 +135,7 @@ final class SendFilter {
               + lookup.failure().get());
       if (hasFormerIds) {
         terminal.log(
-            "warning: could not check for rows that an earlier release has loaded under other ids, which count twice (docs/operate/upgrade.md#exports)");
+            "warning: could not check for rows that an earlier release has loaded under other ids, which count twice (docs/reference/upgrade-steps.md#exports)");
       }
     }
     if (!cutOff.isEmpty()) {

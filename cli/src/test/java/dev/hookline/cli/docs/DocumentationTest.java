@@ -167,8 +167,9 @@ class DocumentationTest {
     documents.add(ROOT.resolve("dev/stand-in-images/README.md"));
     documents.add(ROOT.resolve("chaos-tests/README.md"));
     documents.add(ROOT.resolve("sink-clickhouse/README.md"));
-    documents.add(ROOT.resolve("sink-clickhouse/docs/reference.md"));
-    documents.add(ROOT.resolve("sink-clickhouse/docs/materialized-views.md"));
+    try (Stream<Path> guides = Files.list(ROOT.resolve("sink-clickhouse/docs"))) {
+      guides.filter(path -> path.toString().endsWith(".md")).forEach(documents::add);
+    }
     documents.add(ROOT.resolve("sink-clickhouse-sql/README.md"));
     documents.add(ROOT.resolve("sink-clickhouse/example/README.md"));
     assertThat(documents).as("documents under " + ROOT).isNotEmpty();

@@ -64,7 +64,7 @@ public final class ClickHouseException extends HooklineException {
     if (PROXY_STATUSES.contains(response.status())
         && !response.headers().containsKey("x-clickhouse-exception-code")) {
       return unavailable(
-          "the proxy of ClickHouse at %s responded with HTTP %d; see docs/install/servers.md#behind-a-proxy"
+          "the proxy of ClickHouse at %s responded with HTTP %d; see docs/install/clickhouse.md#behind-a-proxy"
               .formatted(url, response.status()),
           null);
     }

@@ -19,7 +19,7 @@ public final class ClickHouseVersion {
           .bind("newest", NEWEST);
 
   private static final String WARNING =
-      "ClickHouse %s is newer than the versions that this release of Hookline was tested with; use %s, or see docs/install/servers.md#clickhouse";
+      "ClickHouse %s is newer than the versions that this release of Hookline was tested with; use %s, or see docs/install/clickhouse.md";
 
   private ClickHouseVersion() {}
 

@@ -9,7 +9,7 @@ import java.util.List;
 /** Compares the setting {@code clickhouse.cluster} with the server and the database. */
 public final class ClusterCheck {
 
-  private static final String GUIDE = "docs/install/servers.md#replicated-clickhouse";
+  private static final String GUIDE = "docs/install/replicated-clickhouse.md";
 
   private record Topology(long shards, long servers) {}
 

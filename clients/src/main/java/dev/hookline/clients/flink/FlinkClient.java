@@ -19,7 +19,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * A client of the REST API of a Flink 2.2 cluster in application mode, which runs exactly one job.
+ * A client of the REST API of a Flink cluster in application mode, which runs exactly one job.
  * Thread-safe.
  */
 public final class FlinkClient {

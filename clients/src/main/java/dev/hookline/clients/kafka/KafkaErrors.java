@@ -75,7 +75,7 @@ public final class KafkaErrors {
    * @param operation what was attempted, such as {@code Create on the topic webhook-events}
    */
   static HooklineException of(String servers, String operation, Throwable cause) {
-    String advice = "see docs/install/servers.md#kafka";
+    String advice = "see docs/install/kafka.md";
     if (cause instanceof AuthorizationException) {
       advice = "add the missing ACL for the user of kafka.clientProperties: " + advice;
     } else if (cause instanceof AuthenticationException) {

@@ -51,11 +51,11 @@ public record TopicSettings(Map<String, String> values, int replicas) {
       "Kafka accepts events from a gateway whose clock is days behind";
 
   private static final String LACKS =
-      "%s: the topic %s lacks %s=%d; run 'hookline migrate', which sets it if Kafka allows it, or see docs/install/servers.md#managed-kafka";
+      "%s: the topic %s lacks %s=%d; run 'hookline migrate', which sets it if Kafka allows it, or see docs/install/kafka.md#managed-kafka";
   private static final String NOT_SYNCED =
-      "%s: the topic %s may keep a record on one broker alone, and lacks %s; without HOOKLINE_SYNC=false, run 'hookline migrate', or restart the local stack; if Kafka does not allow it, see docs/install/servers.md#managed-kafka";
+      "%s: the topic %s may keep a record on one broker alone, and lacks %s; without HOOKLINE_SYNC=false, run 'hookline migrate', or restart the local stack; if Kafka does not allow it, see docs/install/kafka.md#managed-kafka";
   private static final String LIMITED =
-      "a long outage of the job can lose acknowledged events: Kafka deletes records of the topic %s by %s, even if they are not stored; run 'hookline migrate', which lifts the limit if Kafka allows it, or see docs/install/servers.md#retention";
+      "a long outage of the job can lose acknowledged events: Kafka deletes records of the topic %s by %s, even if they are not stored; run 'hookline migrate', which lifts the limit if Kafka allows it, or see docs/install/kafka.md#retention";
 
   /**
    * One thing that a topic needs, with the ways to get it, because a managed Kafka may refuse some.

@@ -27,7 +27,7 @@ import picocli.CommandLine.Option;
     description = "Show what changed and since when: shifts, stalls and flaky jobs.",
     footer = {
       "",
-      "delivery-metrics/docs/findings.md describes the method, and how often it is wrong."
+      "delivery-metrics/docs/findings-reference.md describes the method, and how often it is wrong."
     })
 public final class FindingsCommand extends JsonCommand {
 

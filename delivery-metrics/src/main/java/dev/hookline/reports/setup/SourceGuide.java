@@ -48,7 +48,7 @@ record SourceGuide(
               "hookline connect github OWNER --org %s",
               "Pull requests, reviews, deployments, CI, issues and teams, with their history.",
               "GitHub does not retry. With the GitHub App, the worker requests missed deliveries"
-                  + " again. For a webhook of your own, see docs/connect/providers.md#missed-deliveries.",
+                  + " again. For a webhook of your own, see docs/connect/gaps.md#missed-deliveries.",
               List.of(
                   gitHub("Pushes", "push", LEAD_TIME),
                   gitHub("Pull requests", "pull_request", LEAD_TIME, REVIEWS),
@@ -67,7 +67,7 @@ record SourceGuide(
               "hookline connect gitlab %s",
               "Merge requests, deployments, pipelines and issues, with their history.",
               "GitLab does not retry. With an access token, the worker imports the history and"
-                  + " recovers missed deliveries (docs/connect/providers.md#missed-deliveries-of-gitlab).",
+                  + " recovers missed deliveries (docs/connect/gitlab.md#retries).",
               List.of(
                   checkbox("Push events", "push", LEAD_TIME),
                   checkbox("Tag push events", "tag_push", FREQUENCY),
@@ -152,7 +152,7 @@ record SourceGuide(
               "custom",
               "Your own webhooks",
               "hookline connect SENDER %s",
-              "Events of any sender, for SQL (docs/connect/own-webhooks.md)."
+              "Events of any sender, for SQL (docs/quickstart.md)."
                   + " “hookline connect --help” lists the known senders.",
               "",
               List.of()));

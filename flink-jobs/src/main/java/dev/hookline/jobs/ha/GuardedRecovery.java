@@ -26,7 +26,7 @@ record GuardedRecovery(CheckpointRecoveryFactory flink, Optional<Path> evidence)
     implements CheckpointRecoveryFactory {
 
   static final String REMEDY =
-      "Run 'hookline recover', and remove the checkpoints when it asks: docs/operate/backup.md#recover";
+      "Run 'hookline recover', and remove the checkpoints when it asks: docs/operate/recover.md";
 
   @Override
   public CompletedCheckpointStore createRecoveredCompletedCheckpointStore(

@@ -422,7 +422,7 @@ public final class BackupService {
           .filter(part -> !part.isPassed())
           .map(
               part ->
-                  "the part %s of %s is damaged (%s); repair it as in docs/operate/backup.md#a-damaged-part"
+                  "the part %s of %s is damaged (%s); repair it as in docs/reference/recovery.md#a-damaged-part"
                       .formatted(part.partPath(), table, part.message()))
           .findFirst();
     } catch (ClickHouseException e) {

@@ -46,7 +46,7 @@ public final class CredentialRemoval {
       return equals(NONE)
           ? Optional.empty()
           : Optional.of(
-              "warning: %s. New events are stored without them; to remove the stored ones, run 'hookline remove-credentials' (docs/connect/custom-sources.md#credentials)"
+              "warning: %s. New events are stored without them; to remove the stored ones, run 'hookline remove-credentials' (docs/reference/sources.md#credentials)"
                   .formatted(found.formatted(Numbers.count(payloads, "stored payload"))));
     }
   }

@@ -8,7 +8,7 @@ import java.util.Optional;
 
 /**
  * Addresses and credentials of the providers' APIs, described in
- * docs/reference/configuration.md#providers-apis.
+ * docs/reference/configuration.md#senders-apis.
  *
  * @param org the Hookline organisation to use if a command names none
  */

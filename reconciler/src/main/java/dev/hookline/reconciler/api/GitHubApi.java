@@ -55,7 +55,7 @@ public final class GitHubApi {
     if (config.token().isPresent() == config.appKey().isPresent()) {
       throw HooklineException.error(
           "GitHub needs either a token or an App: set HOOKLINE_GITHUB_TOKEN, or"
-              + " HOOKLINE_GITHUB_APP_ID and HOOKLINE_GITHUB_APP_KEY_FILE (docs/reference/configuration.md#providers-apis)");
+              + " HOOKLINE_GITHUB_APP_ID and HOOKLINE_GITHUB_APP_KEY_FILE (docs/reference/configuration.md#senders-apis)");
     }
     owner = config.owner().orElse(org);
     enterpriseServer = config.url().getPath().contains("/api/v3");

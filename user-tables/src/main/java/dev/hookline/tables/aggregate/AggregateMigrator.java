@@ -89,7 +89,7 @@ final class AggregateMigrator {
       String name, RollupFile file, Path path, List<TypedTable> tables, List<String> states) {
     if (states.contains(file.from())) {
       throw HooklineException.error(
-          "from: %s is a current state, but a rollup counts the events of a typed table; to count objects, write a derived table (docs/read/typed-tables.md#derived-tables)"
+          "from: %s is a current state, but a rollup counts the events of a typed table; to count objects, write a derived table (docs/read/derived-tables.md)"
               .formatted(file.from()));
     }
     TypedTable input =

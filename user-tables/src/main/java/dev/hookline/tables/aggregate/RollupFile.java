@@ -10,8 +10,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * A file {@code conf/tables/NAME.yaml} that has {@code from}, as docs/read/typed-tables.md
- * describes it.
+ * A file {@code conf/tables/NAME.yaml} that has {@code from}, as docs/read/rollups.md describes it.
  *
  * @param from the name of a typed table
  * @param window 1min, 1h or 1d

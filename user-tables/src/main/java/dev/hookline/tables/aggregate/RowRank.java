@@ -12,7 +12,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The SQL that orders the rows of one object, by the rules in docs/read/typed-tables.md. */
+/** The SQL that orders the rows of one object, by the rules in docs/reference/tables.md. */
 final class RowRank {
   private static final String ROWS =
       """

@@ -83,7 +83,7 @@ public final class TypedTableAuditor {
       if (surplus > 0) {
         examples.add(
             example(surplus, "surplus", partition, counts.surplusId())
-                + "see docs/read/typed-tables.md#rows-without-an-event");
+                + "see docs/reference/tables.md#rows-without-an-event");
       }
       result = result.plus(new TableComparison(counts.rows(), counts.missing(), surplus, examples));
     }
