@@ -2,6 +2,7 @@ package dev.hookline.tables;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hookline.testsupport.junit.Thorough;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.schema.MigratedDatabase;
@@ -86,6 +87,7 @@ class DryRunIT {
           remove a column      | false | at: {        | # {                          | hid the column
           remove the file      | false | *            | *                            | is hidden
           """)
+  @Thorough(except = {1, 2, 5, 8, 10, 16, 17})
   void agreesOnEachChange(
       String change, boolean isExpired, String before, String after, String expected)
       throws IOException {

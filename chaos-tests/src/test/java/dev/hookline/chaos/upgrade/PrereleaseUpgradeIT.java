@@ -3,6 +3,7 @@ package dev.hookline.chaos.upgrade;
 import static dev.hookline.standalone.system.RunningStack.execute;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hookline.testsupport.junit.Thorough;
 import dev.hookline.chaos.upgrade.Delivery.Stage;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
@@ -48,6 +49,7 @@ class PrereleaseUpgradeIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"9e70f71c", "283adc86"})
+  @Thorough(except = 1)
   void everyEventCountsOnceAfterAnUpgrade(String commit) throws Exception {
     Path snapshot = Releases.ofCheckout().directory(commit).resolve("installation.tar.gz");
     execute(work, "tar", "--no-same-owner", "-xzf", snapshot.toString());

@@ -1,5 +1,6 @@
 package dev.hookline.chaos.upgrade;
 
+import dev.hookline.testsupport.junit.Thorough;
 import dev.hookline.testsupport.docs.Releases;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -12,7 +13,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * the oldest release.
  */
 class UpgradeIT extends UpgradeChecks {
-  /** Returns all but the oldest release, or those of {@code -Dhookline.releases=0.3.0,0.7.0}. */
+  /** Returns all but the oldest release, newest first, or those of {@code -Dhookline.releases=0.3.0,0.7.0}. */
   static List<String> releases() throws IOException {
     String chosen = System.getProperty("hookline.releases", "");
     return chosen.isEmpty()
@@ -21,11 +22,13 @@ class UpgradeIT extends UpgradeChecks {
             .map(Path::getFileName)
             .map(Path::toString)
             .toList()
+            .reversed()
         : List.of(chosen.split(",", -1));
   }
 
   @ParameterizedTest
   @MethodSource("releases")
+  @Thorough(except = {1, 2})
   void everyEventCountsOnceAfterAnUpgrade(String release) throws Exception {
     upgrade(Releases.ofCheckout().directory(release));
   }

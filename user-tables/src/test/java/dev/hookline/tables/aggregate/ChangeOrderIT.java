@@ -2,6 +2,7 @@ package dev.hookline.tables.aggregate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hookline.testsupport.junit.Thorough;
 import dev.hookline.clients.clickhouse.Literals;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.schema.MigratedDatabase;
@@ -123,6 +124,7 @@ class ChangeOrderIT {
   /** Each order of arrival is an object of its own, which gets one event in each refresh. */
   @ParameterizedTest
   @ValueSource(strings = {"", TYPES + "partial: true", TYPES + "deletedBy: [s.deleted]"})
+  @Thorough(except = 2)
   void theLastChangeWinsInEveryOrderOfArrival(String rule) throws IOException {
     follow(FILE + rule);
     Map<String, List<Event>> arrivals = new TreeMap<>();

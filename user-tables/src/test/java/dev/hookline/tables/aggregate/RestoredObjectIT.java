@@ -2,6 +2,7 @@ package dev.hookline.tables.aggregate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hookline.testsupport.junit.Thorough;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.standalone.servers.ServerType;
@@ -61,6 +62,7 @@ class RestoredObjectIT {
         "version: modified",
         "partial: true"
       })
+  @Thorough(except = 1)
   void onlyALaterRestoreUndoesADeletionWithoutATime(String rule) throws IOException {
     follow(FILE + rule);
     store("order.created", 1, "new", 0);
@@ -81,6 +83,7 @@ class RestoredObjectIT {
     store("order.updated", 1, "completed", 25);
     store("order.restored", 2, "again", 40);
     assertState("1 completed", "2 again");
+    assertThat(shop.auditAggregates("event_id = '3'", "false")).isEmpty();
 
     new AggregateStore(shop.writer(), AggregateCatalog.list(shop.writer()).get(0)).rebuild();
     assertThat(shop.current("id, status")).containsExactly("1 completed", "2 again");
@@ -126,6 +129,7 @@ class RestoredObjectIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "version: modified", "partial: true"})
+  @Thorough(except = 2)
   void aDeletionThatComesLastButIsDatedEarlierIsReported(String rule) throws IOException {
     follow(FILE + rule);
     store("order.created", 1, "new", 0);
@@ -209,8 +213,6 @@ class RestoredObjectIT {
     shop.catchUp(updater);
     assertThat(shop.current("id, status")).containsExactly(rows);
     assertThat(shop.auditAggregates()).isEmpty();
-    for (int id : new int[] {1, 3, events}) {
-      assertThat(shop.auditAggregates("event_id = '" + id + "'", "false")).isEmpty();
-    }
+    assertThat(shop.auditAggregates("event_id = '" + events + "'", "false")).isEmpty();
   }
 }

@@ -2,6 +2,7 @@ package dev.hookline.tables.aggregate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hookline.testsupport.junit.Thorough;
 import dev.hookline.clients.clickhouse.Literals;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.schema.MigratedDatabase;
@@ -101,6 +102,7 @@ class StoredStateIT {
           a.0.c       | [{'c': 'x'}]      | [{}]       | [null]
           a[1].c      | [0, {'c': 'x'}]   | 'null'     | []
           """)
+  @Thorough(except = {1, 4})
   void aNullParentClearsWhatIsUnderIt(String path, String set, String keeps, String clears)
       throws IOException {
     follow(
@@ -286,6 +288,7 @@ class StoredStateIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "partial: true", "version: rev"})
+  @Thorough(except = 2)
   void theAuditOfNewEventsFindsAMissingStaleOrWrongState(String rule) throws IOException {
     follow(FILE + rule);
     store("1", "set", 1, "'plan': 'free', 'rev': 'a'");

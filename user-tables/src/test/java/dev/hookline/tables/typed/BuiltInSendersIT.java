@@ -2,6 +2,7 @@ package dev.hookline.tables.typed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hookline.testsupport.junit.Thorough;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.clients.changes.FeedPosition;
@@ -130,6 +131,7 @@ class BuiltInSendersIT {
     "branch_protection_rule, /rule/id",
     "projects_v2_item, /projects_v2_item/id"
   })
+  @Thorough(except = {1, 2, 8, 13})
   void aGitHubDraftHasARowForEachObject(String type, String id) throws IOException {
     List<Example> examples =
         GITHUB.stream()
@@ -206,6 +208,7 @@ class BuiltInSendersIT {
     "release, release, unpublished created_at=1, published published_at=9",
     "workflow_run, workflow_run, requested run_attempt=2 run_started_at=9, completed updated_at=9"
   })
+  @Thorough(except = {1, 5, 11})
   void theNewestEventWinsWhicheverFieldDatesIt(
       String type, String object, String newer, String older) throws IOException {
     store("github", event(type, object, newer));
@@ -227,6 +230,7 @@ class BuiltInSendersIT {
     "release, release, published published_at=10 updated_at=9, deleted updated_at=9",
     "release, release, published published_at=9, deleted created_at=1"
   })
+  @Thorough(except = {1, 5})
   void aDeletionWinsThoughItHasOnlyTheOldTimes(
       String type, String object, String change, String deletion) throws IOException {
     store("github", event(type, object, change));

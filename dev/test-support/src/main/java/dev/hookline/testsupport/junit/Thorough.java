@@ -4,16 +4,16 @@ import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Marks a test that takes minutes and is a variation of one that always runs. It runs only with
- * {@code -Dhookline.thorough=true}, as in the GitHub workflow.
+ * Marks a slow test that is a variation of one that always runs. It runs only with {@code
+ * -Dhookline.thorough=true}, as in the GitHub workflow.
  */
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)
-@EnabledIfSystemProperty(
-    named = "hookline.thorough",
-    matches = "true",
-    disabledReason = "a slow variation of another test: add -Dhookline.thorough=true")
-public @interface Thorough {}
+@ExtendWith(ThoroughCondition.class)
+public @interface Thorough {
+  /** The invocations of a parameterized test that always run, counted from 1. */
+  int[] except() default {};
+}
