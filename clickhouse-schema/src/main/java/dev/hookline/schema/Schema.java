@@ -29,20 +29,28 @@ public record Schema(String name, List<Migration> migrations, List<View> views) 
 
   private static final Pattern TABLE = Pattern.compile("CREATE TABLE IF NOT EXISTS \\S+\\.(\\w+)");
 
-  /** Returns the schemas of this build, in the order in which they are migrated. */
-  public static List<Schema> all() {
-    Optional<Schema> application =
+  /** Reads the files once, on first use. */
+  private static final class Installed {
+    static final Schema OF_PIPELINE =
+        read(PIPELINE, directory -> new SqlFiles(Schema.class, directory));
+    static final Optional<Schema> OF_APPLICATION =
         ApplicationSchema.INSTALLED.map(
             schema ->
                 read(
                     schema.name(),
                     directory -> SqlFiles.beside(ApplicationSchema.FILE, directory)));
-    return Stream.concat(Stream.of(pipeline()), application.stream()).toList();
+
+    private Installed() {}
+  }
+
+  /** Returns the schemas of this build, in the order in which they are migrated. */
+  public static List<Schema> all() {
+    return Stream.concat(Stream.of(pipeline()), Installed.OF_APPLICATION.stream()).toList();
   }
 
   /** Returns the pipeline's schema. */
   public static Schema pipeline() {
-    return read(PIPELINE, directory -> new SqlFiles(Schema.class, directory));
+    return Installed.OF_PIPELINE;
   }
 
   private static Schema read(String name, Function<String, SqlFiles> directories) {
