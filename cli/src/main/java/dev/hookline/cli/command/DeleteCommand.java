@@ -35,7 +35,7 @@ import picocli.CommandLine.Option;
       "",
       "An event is deleted if it matches all given options. The command first shows what goes and"
           + " what stays, because a deletion cannot be undone, not even with a backup. See"
-          + " docs/operate/personal-data.md.",
+          + " docs/operate/delete-events.md.",
       "The fields of --json: events, types[], rejects, tables[], computed_tables[], copies[], remaining,"
           + " unknown_ids[], deleted. With --list: cut_offs[], retention[]. With --lift: lifted.",
       "Exit code 0: deleted, or nothing matches; 1: you did not confirm, so nothing was changed; 2:"

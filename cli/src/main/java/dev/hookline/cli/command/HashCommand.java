@@ -16,7 +16,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "hash",
     description = "Print the hash that is stored for a value, to use it in a query.",
-    footer = {"", "A source's 'hash' lists the fields. See docs/operate/personal-data.md."})
+    footer = {"", "A source's 'hash' lists the fields. See docs/operate/store-less.md."})
 public final class HashCommand extends InstallationCommand {
 
   @Parameters(paramLabel = "VALUE", description = "Such as an e-mail address.")

@@ -1,4 +1,4 @@
-# The senders that `hookline connect` knows. docs/connect/custom-sources.md explains the keys, and says what each
+# The senders that `hookline connect` knows. docs/reference/sources.md explains the keys, and says what each
 # description was checked against. Never change a released id, type or time: a retry would then be a new event.
 sources:
   custom-backend:
