@@ -9,6 +9,7 @@ import dev.hookline.tables.TableUpdater;
 import dev.hookline.tables.TableWatermark;
 import dev.hookline.tables.UserTableMigrator;
 import dev.hookline.tables.typed.OrdersTable;
+import dev.hookline.testsupport.junit.Thorough;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -55,6 +56,7 @@ class AggregateAuditIT extends AuditedLog {
         "DELETE FROM typed_pulls WHERE event_id = 'b'",
         "ALTER TABLE typed_pulls UPDATE string_login = NULL WHERE true SETTINGS mutations_sync = 2"
       })
+  @Thorough(except = 1)
   void anotherWorkerReturnsToTheEventsOfASkippedTable(String damage, @TempDir Path folder)
       throws Exception {
     TableUpdater updater = createTables(folder);

@@ -11,6 +11,7 @@ import dev.hookline.contract.ContentType;
 import dev.hookline.contract.EventIdentity;
 import dev.hookline.contract.Headers;
 import dev.hookline.contract.Topics;
+import dev.hookline.testsupport.junit.Thorough;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -93,6 +94,7 @@ class EventComparisonIT extends AuditedLog {
 
   @ParameterizedTest
   @EnumSource(AuditScope.Kind.class)
+  @Thorough(except = 1)
   void anIdentityWithRowsInTwoDistantSlicesIsFound(AuditScope.Kind kind) throws Exception {
     send("a", "b", "c", "d", "e", "f", "g", "h", "a");
     store("a@0", "b@1", "c@2", "d@3", "e@4", "f@5", "g@6", "h@7");

@@ -26,9 +26,9 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Sends a random history to one store, in random order and in small steps. After each step, the
  * stored facts must equal a computation from scratch.
  *
- * <p>A seed takes about 45 CPU seconds, so only two seeds run by default. Odd seeds use a small
- * heap, from which seed 1 evicts scopes. Even seeds include the step with many ids, which needs a
- * large heap. After changing the store, run it with {@code -Dseeds=20}.
+ * <p>A seed takes about 45 CPU seconds, so only one runs by default, and two in the thorough tests.
+ * Odd seeds use a small heap, from which seed 1 evicts scopes. Even seeds include the step with
+ * many ids, which needs a large heap. After changing the store, run it with {@code -Dseeds=20}.
  */
 class FactStorePropertyIT extends FactStoreFixture {
 
@@ -59,7 +59,8 @@ class FactStorePropertyIT extends FactStoreFixture {
 
   static LongStream seeds() {
     long first = Long.getLong("firstSeed", 0);
-    return LongStream.range(first, first + Long.getLong("seeds", 2));
+    return LongStream.range(
+        first, first + Long.getLong("seeds", Boolean.getBoolean("hookline.thorough") ? 2 : 1));
   }
 
   @ParameterizedTest

@@ -17,6 +17,7 @@ import dev.hookline.status.Figure;
 import dev.hookline.status.Status;
 import dev.hookline.status.StatusReader;
 import dev.hookline.testsupport.junit.ServersExtension;
+import dev.hookline.testsupport.junit.Thorough;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -97,6 +98,7 @@ class BlockedJobIT {
           EXACTLY_ONCE  | 241 | notEmpty(repeat(repeat(toString(n), 900), if(n IN (6, 7), 1000000, 1)))
           AT_LEAST_ONCE | 241 | notEmpty(repeat(repeat(toString(n), 900), if(n IN (6, 7), 1000000, 1)))
           """)
+  @Thorough(except = 2)
   void theSameHoldsForEachModeAndForARetriedError(
       DeliveryMode mode, int code, String check, @InjectMiniCluster MiniCluster cluster)
       throws Exception {

@@ -12,6 +12,7 @@ import dev.hookline.contract.RecordCodec;
 import dev.hookline.contract.WebhookRecord;
 import dev.hookline.model.Limits;
 import dev.hookline.model.ObjectTypes;
+import dev.hookline.testsupport.junit.Thorough;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -77,6 +78,7 @@ class ExtremeInputsIT extends PipelineFixture {
 
   /** {@link CorruptedPayloadsTest} checks the same mutants without servers. */
   @Test
+  @Thorough
   void everyMutantEndsAsOneRowOrOneReject() throws Exception {
     int mutants = 400;
     startFrom(null);

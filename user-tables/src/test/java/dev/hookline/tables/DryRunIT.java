@@ -2,7 +2,6 @@ package dev.hookline.tables;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hookline.testsupport.junit.Thorough;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.schema.MigratedDatabase;
@@ -15,6 +14,7 @@ import dev.hookline.tables.typed.OrdersTable;
 import dev.hookline.tables.typed.TypedTable;
 import dev.hookline.tables.typed.TypedTables;
 import dev.hookline.testsupport.docs.Releases;
+import dev.hookline.testsupport.junit.Thorough;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -115,6 +115,7 @@ class DiskFaultsIT {
   /** Runs first, while merges are still enabled, because a full disk can break them. */
   @Test
   @Order(1)
+  @Thorough
   void everythingRunsAgainOnceThereIsSpace() throws Throwable {
     startTraffic();
     awaitMoreEvents(30);

@@ -7,6 +7,7 @@ import dev.hookline.chaos.hosts.PrivateNetwork;
 import dev.hookline.chaos.nemesis.HostFault;
 import dev.hookline.chaos.nemesis.PipelineFault;
 import dev.hookline.standalone.servers.launch.CommandOutput;
+import dev.hookline.testsupport.junit.Thorough;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -15,8 +16,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs one short schedule on three brokers. If the machine can simulate hosts, the schedule also
- * partitions them, and runs in another JVM with a private network.
+ * Runs one short schedule on three brokers. Its variation also partitions simulated hosts, and runs
+ * in another JVM with a private network.
  */
 class ClusterIT {
 
@@ -32,6 +33,7 @@ class ClusterIT {
   private static final Duration TIMEOUT = Duration.ofMinutes(20);
 
   @Test
+  @Thorough
   void eachDeliveryCountsOnceAndTheStatusIsTrueWhileHostsAreCutOff(@TempDir Path directory) {
     Optional<String> unavailable = PrivateNetwork.unavailableReason();
     assumeTrue(unavailable.isEmpty(), () -> unavailable.orElseThrow());
@@ -45,8 +47,6 @@ class ClusterIT {
 
   @Test
   void eachDeliveryCountsOnceAfterTheLeadingBrokerDies() throws Exception {
-    assumeTrue(PrivateNetwork.unavailableReason().isPresent(), "the schedule on hosts includes it");
-
     ShortSchedules.assertPasses(ON_ONE_HOST);
   }
 

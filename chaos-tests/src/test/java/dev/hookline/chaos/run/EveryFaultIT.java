@@ -29,6 +29,9 @@ class EveryFaultIT {
           PipelineFault.JOB_DOWN, // KILL_JOBMANAGER
           PipelineFault.ROLLING_RESTART, // the other restarts
           PipelineFault.SAVEPOINT, // UpgradeIT
+          PipelineFault.RESCALE, // UpgradeIT
+          PipelineFault.CUT_INSERT, // DROP_RESPONSE
+          PipelineFault.BREAK_VIEW, // ViewFaultsIT
           PipelineFault.FULL_DISK); // FullDiskIT
 
   static final Schedule MAIN = schedule(kind -> !VARIATIONS.contains(kind));

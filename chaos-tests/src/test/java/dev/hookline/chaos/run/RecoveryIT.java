@@ -1,10 +1,11 @@
 package dev.hookline.chaos.run;
 
 import dev.hookline.chaos.nemesis.PipelineFault;
+import dev.hookline.testsupport.junit.Thorough;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** Runs {@code recover} with a real job after the loss of each component's data, on one stack. */
+/** Runs {@code recover} with a real job after the loss of each component's data. */
 class RecoveryIT {
 
   /**
@@ -12,11 +13,10 @@ class RecoveryIT {
    * on.
    */
   static final Schedule SCHEDULE =
-      ShortSchedules.inSequence(
-          2,
-          PipelineFault.RESTORE_CLICKHOUSE,
-          PipelineFault.LOSE_FLINK_STATE,
-          PipelineFault.LOSE_KAFKA);
+      ShortSchedules.inSequence(2, PipelineFault.RESTORE_CLICKHOUSE, PipelineFault.LOSE_KAFKA);
+
+  /** The recoveries of the other schedule also discard the job's state. */
+  static final Schedule LOST_STATE = ShortSchedules.inSequence(2, PipelineFault.LOSE_FLINK_STATE);
 
   /**
    * A low rate, because the default rate would leave a slow machine little CPU for the recoveries.
@@ -31,7 +31,17 @@ class RecoveryIT {
 
   @Test
   void everyEventThatHasACopyCountsOnceAfterEachRecovery() throws Exception {
+    assertPasses(SCHEDULE);
+  }
+
+  @Test
+  @Thorough
+  void everyEventCountsOnceAfterTheLossOfOnlyTheState() throws Exception {
+    assertPasses(LOST_STATE);
+  }
+
+  private static void assertPasses(Schedule faults) throws Exception {
     ShortSchedules.assertPasses(
-        new Schedule(SCHEDULE.seed(), 1, SCHEDULE.steps(), MIN_TRAFFIC, DELIVERIES_PER_SECOND));
+        new Schedule(faults.seed(), 1, faults.steps(), MIN_TRAFFIC, DELIVERIES_PER_SECOND));
   }
 }

@@ -12,7 +12,11 @@ class ScheduleTest {
   void theLongTestsInjectEveryKind() {
     assertThat(
             List.of(
-                EveryFaultIT.MAIN, EveryFaultIT.VARIED, ClusterIT.ON_ONE_HOST, RecoveryIT.SCHEDULE))
+                EveryFaultIT.MAIN,
+                EveryFaultIT.VARIED,
+                ClusterIT.ON_ONE_HOST,
+                RecoveryIT.SCHEDULE,
+                RecoveryIT.LOST_STATE))
         .flatExtracting(Schedule::faults)
         .extracting(Fault::kind)
         .containsExactlyInAnyOrderElementsOf(FaultKinds.ALL);

@@ -3,7 +3,6 @@ package dev.hookline.chaos.upgrade;
 import static dev.hookline.standalone.system.RunningStack.execute;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hookline.testsupport.junit.Thorough;
 import dev.hookline.chaos.upgrade.Delivery.Stage;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
@@ -12,6 +11,7 @@ import dev.hookline.standalone.system.RunningStack;
 import dev.hookline.status.RecoveryState;
 import dev.hookline.testsupport.docs.Checkout;
 import dev.hookline.testsupport.docs.Releases;
+import dev.hookline.testsupport.junit.Thorough;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;

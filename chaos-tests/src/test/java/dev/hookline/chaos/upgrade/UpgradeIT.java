@@ -1,7 +1,7 @@
 package dev.hookline.chaos.upgrade;
 
-import dev.hookline.testsupport.junit.Thorough;
 import dev.hookline.testsupport.docs.Releases;
+import dev.hookline.testsupport.junit.Thorough;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -13,7 +13,10 @@ import org.junit.jupiter.params.provider.MethodSource;
  * the oldest release.
  */
 class UpgradeIT extends UpgradeChecks {
-  /** Returns all but the oldest release, newest first, or those of {@code -Dhookline.releases=0.3.0,0.7.0}. */
+  /**
+   * Returns all but the oldest release, newest first, or those of {@code
+   * -Dhookline.releases=0.3.0,0.7.0}.
+   */
   static List<String> releases() throws IOException {
     String chosen = System.getProperty("hookline.releases", "");
     return chosen.isEmpty()
@@ -28,7 +31,7 @@ class UpgradeIT extends UpgradeChecks {
 
   @ParameterizedTest
   @MethodSource("releases")
-  @Thorough(except = {1, 2})
+  @Thorough(except = 1)
   void everyEventCountsOnceAfterAnUpgrade(String release) throws Exception {
     upgrade(Releases.ofCheckout().directory(release));
   }

@@ -23,6 +23,7 @@ import dev.hookline.standalone.servers.LoopbackPort;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.testsupport.docs.Checkout;
 import dev.hookline.testsupport.junit.ServersExtension;
+import dev.hookline.testsupport.junit.Thorough;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -378,6 +379,7 @@ class SendCommandIT {
   }
 
   @Test
+  @Thorough
   void aChangedRowIsFoundInAFileOfAnyLength() throws IOException {
     load("id,at,x\nlast," + NEW + ",a");
     String rows =

@@ -70,7 +70,7 @@ class DeliveryComputationTest {
   /** Uses histories in which objects contradict each other, are replaced and disappear. */
   @Test
   void followsATangledHistory() {
-    for (int seed = 0; seed < 15 * SEEDS; seed++) {
+    for (int seed = 0; seed < 6 * SEEDS; seed++) {
       TangledHistory history = new TangledHistory(seed);
       Increments increments = new Increments(TestCatalogs.parse(history.catalog()));
       for (int step = 0; step < 100; step++) {

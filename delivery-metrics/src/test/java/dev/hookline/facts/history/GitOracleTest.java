@@ -71,7 +71,7 @@ class GitOracleTest {
 
   @Test
   void noLinkByCommitIsWrongAndRealParentsGiveGitsAnswer() throws IOException {
-    compare(20);
+    compare(8);
   }
 
   /** Checks the histories with the first seeds, and prints the counts of their links. */

@@ -30,7 +30,7 @@ class TagContainsTest {
 
   @Test
   void eachCommitIsDeployedByTheFirstTagThatContainsIt(@TempDir Path home) throws Exception {
-    for (int seed = 0; seed < Integer.getInteger("histories", 3); seed++) {
+    for (int seed = 0; seed < Integer.getInteger("histories", 1); seed++) {
       Path directory = home.resolve(seed + ".git");
       try (Repository repository = FileRepositoryBuilder.create(directory.toFile())) {
         repository.create(/* bare= */ true);

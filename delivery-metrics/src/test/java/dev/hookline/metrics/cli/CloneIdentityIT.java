@@ -11,6 +11,7 @@ import dev.hookline.model.Origin;
 import dev.hookline.model.Push;
 import dev.hookline.model.Repository;
 import dev.hookline.reports.panel.NameLookup;
+import dev.hookline.testsupport.junit.Thorough;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
@@ -32,6 +33,7 @@ class CloneIdentityIT extends AuditedInstallation {
   }
 
   @Test
+  @Thorough
   void aHistoryCountsOnceWhateverItsRemote() throws Exception {
     importClone("shop");
     installation
@@ -79,6 +81,7 @@ class CloneIdentityIT extends AuditedInstallation {
   }
 
   @Test
+  @Thorough
   void twoProductsThatBeganAsCopiesOfOneStarterStayApart() throws Exception {
     shell(
         """

@@ -7,6 +7,7 @@ import dev.hookline.cli.command.AuditedInstallation;
 import dev.hookline.importer.StoringGateway;
 import dev.hookline.importer.fake.FakeHistoryServer;
 import dev.hookline.simulator.organisation.SimulatedOrganisation;
+import dev.hookline.testsupport.junit.Thorough;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Map;
@@ -59,6 +60,7 @@ class ImportStaysErasedIT extends AuditedInstallation {
   }
 
   @Test
+  @Thorough
   void afterImportsOfACloneThatSendOnlyWhatIsNew() throws Exception {
     String directory = home.resolve("shop").toString();
     String[] command = {"import", "git", directory, "--org", "acme"};

@@ -159,6 +159,7 @@ class MetricsStackIT {
 
   @Test
   @Order(5)
+  @Thorough
   void anImportThatIsKilledAndRestartedHasEachEventOnce() {
     try (FakeHistoryServer api = new FakeHistoryServer(Instant.now())) {
       SimulatedOrganisation acme = new SimulatedOrganisation("acme", 97, api::apply);

@@ -9,6 +9,7 @@ import dev.hookline.schema.MigrationReport;
 import dev.hookline.schema.ReleasedDatabase;
 import dev.hookline.schema.Schema;
 import dev.hookline.testsupport.docs.Releases;
+import dev.hookline.testsupport.junit.Thorough;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -22,13 +23,14 @@ class MetricsUpgradeIT {
 
   private static final List<Schema> PIPELINE = List.of(Schema.pipeline());
 
-  /** The next test has the oldest release. */
+  /** Returns the newest first. Another test has the oldest release. */
   static List<Path> laterReleases() throws IOException {
-    return Releases.ofCheckout().directories().stream().skip(1).toList();
+    return Releases.ofCheckout().directories().stream().skip(1).toList().reversed();
   }
 
   @ParameterizedTest
   @MethodSource("laterReleases")
+  @Thorough(except = {1, 2})
   void anUpgradeEndsLikeANewDatabase(Path release, @TempDir Path home)
       throws IOException, InterruptedException {
     try (ReleasedDatabase released = new ReleasedDatabase(release, home)) {

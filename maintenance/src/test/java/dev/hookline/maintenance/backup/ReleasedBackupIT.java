@@ -8,8 +8,10 @@ import dev.hookline.config.Settings;
 import dev.hookline.schema.ReleasedDatabase;
 import dev.hookline.schema.Schema;
 import dev.hookline.testsupport.docs.Releases;
+import dev.hookline.testsupport.junit.Thorough;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,8 +41,16 @@ class ReleasedBackupIT {
     return Releases.ofCheckout().directories();
   }
 
+  /** Starts with the two newest releases and the oldest. */
+  static List<Path> newestFirst() throws IOException {
+    List<Path> releases = new ArrayList<>(releases().reversed());
+    releases.add(2, releases.removeLast());
+    return releases;
+  }
+
   @ParameterizedTest
-  @MethodSource("releases")
+  @MethodSource("newestFirst")
+  @Thorough(except = {1, 2, 3})
   void aBackupRestoresIntoANewDatabaseAsIfItHadBeenMigrated(Path release, @TempDir Path home)
       throws IOException, InterruptedException {
     try (ReleasedDatabase released = new ReleasedDatabase(release, home)) {

@@ -18,6 +18,7 @@ import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.status.DeliveryGap;
 import dev.hookline.tables.typed.OrdersTable;
 import dev.hookline.testsupport.junit.ServersExtension;
+import dev.hookline.testsupport.junit.Thorough;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -381,6 +382,7 @@ class DeletionIT {
 
   /** A source without times gets a lasting record from each day's retention. */
   @Test
+  @Thorough
   void theOldestOfThousandsOfRecordsStillApplies() {
     delete(where("event_id = 'test'"));
     shop.run(

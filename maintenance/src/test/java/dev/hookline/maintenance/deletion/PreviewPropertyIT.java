@@ -10,6 +10,7 @@ import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.tables.typed.OrdersTable;
 import dev.hookline.testsupport.junit.ServersExtension;
+import dev.hookline.testsupport.junit.Thorough;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.LocalDate;
@@ -64,6 +65,7 @@ class PreviewPropertyIT {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4})
+  @Thorough(except = {1, 2})
   void theRowsThatVanishAreThoseOfThePreview(long seed) throws IOException {
     Random random = new Random(seed);
     shop.apply("source: custom-shop\ncolumns:\n  cents: {path: cents, type: Int64}");

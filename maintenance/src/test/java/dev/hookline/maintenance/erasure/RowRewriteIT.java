@@ -14,6 +14,7 @@ import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import dev.hookline.testsupport.junit.ServersExtension;
+import dev.hookline.testsupport.junit.Thorough;
 import dev.hookline.testsupport.proxy.ClickHouseProxy;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -112,6 +113,7 @@ class RowRewriteIT {
   }
 
   @Test
+  @Thorough
   void aPauseBeforeEachWriteWhileAnotherSweepRunsChangesEachRowOnce() throws IOException {
     createTable("MergeTree");
     int pauses = 0;

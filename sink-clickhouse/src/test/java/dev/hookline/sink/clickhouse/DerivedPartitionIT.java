@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.testsupport.junit.ServersExtension;
+import dev.hookline.testsupport.junit.Thorough;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -76,6 +77,7 @@ class DerivedPartitionIT {
         "toDate(tokyo)",
         "toYYYYMM(toDateTime(t64))"
       })
+  @Thorough(except = {1, 2})
   void mixesNoPartitionsWhereTheServerOverflows(String key) throws Exception {
     write(sink(key, "1960-01-01", "1970-01-01", "2106-02-07", "2149-06-07"));
 

@@ -9,20 +9,18 @@ import org.junit.jupiter.api.Tag;
  * on two shards, whose sinks keep every block in a file. The faults hit the first shard.
  */
 @Tag("bulk")
+@Thorough
 class ShardsWithFilesIT {
 
   @Nested
   class Tasks extends ExactlyOnceIT {}
 
   @Nested
-  @Thorough
   class Jobs extends ExactlyOnceJobIT {}
 
   @Nested
-  @Thorough
   class Servers extends ServerFaultsIT {}
 
   @Nested
-  @Thorough
   class Views extends ViewFaultsIT {}
 }

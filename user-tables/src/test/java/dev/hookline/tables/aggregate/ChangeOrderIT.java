@@ -2,7 +2,6 @@ package dev.hookline.tables.aggregate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hookline.testsupport.junit.Thorough;
 import dev.hookline.clients.clickhouse.Literals;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.schema.MigratedDatabase;
@@ -13,6 +12,7 @@ import dev.hookline.tables.typed.OrdersTable;
 import dev.hookline.tables.typed.TypedTableAuditor;
 import dev.hookline.tables.typed.TypedTables;
 import dev.hookline.testsupport.junit.ServersExtension;
+import dev.hookline.testsupport.junit.Thorough;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -294,6 +294,7 @@ class ChangeOrderIT {
           data.object.s   | data.object.prev_s   | 'data': {'object': {'s': %d, 'prev_s': %d}}
           to_state        | from_state           | 'to_state': %d, 'from_state': %d
           """)
+  @Thorough(except = {1, 2})
   void aColumnWithThePreviousValueOfAnotherTellsTheOrderToo(String now, String before, String json)
       throws IOException {
     follow(

@@ -2,7 +2,6 @@ package dev.hookline.tables.aggregate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hookline.testsupport.junit.Thorough;
 import dev.hookline.clients.clickhouse.Literals;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.schema.MigratedDatabase;
@@ -13,6 +12,7 @@ import dev.hookline.tables.typed.OrdersTable;
 import dev.hookline.tables.typed.TypedTableAuditor;
 import dev.hookline.tables.typed.TypedTables;
 import dev.hookline.testsupport.junit.ServersExtension;
+import dev.hookline.testsupport.junit.Thorough;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -10,6 +10,7 @@ import dev.hookline.tables.TableUpdater;
 import dev.hookline.tables.UserTables;
 import dev.hookline.tables.typed.OrdersTable;
 import dev.hookline.testsupport.junit.ServersExtension;
+import dev.hookline.testsupport.junit.Thorough;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -47,6 +48,7 @@ class UnreadableTimeIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "version: modified", "partial: true"})
+  @Thorough(except = 1)
   void anUnreadableTimeLosesAndIsReportedUntilItIsAccepted(String rule, @TempDir Path folder)
       throws IOException {
     shop = new OrdersTable(MigratedDatabase.empty(STACK.clickHouse()).writer(), folder);

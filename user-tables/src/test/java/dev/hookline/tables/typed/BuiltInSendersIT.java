@@ -2,7 +2,6 @@ package dev.hookline.tables.typed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hookline.testsupport.junit.Thorough;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.clients.changes.FeedPosition;
@@ -17,6 +16,7 @@ import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.tables.TableComparison;
 import dev.hookline.testsupport.docs.Checkout;
 import dev.hookline.testsupport.junit.ServersExtension;
+import dev.hookline.testsupport.junit.Thorough;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

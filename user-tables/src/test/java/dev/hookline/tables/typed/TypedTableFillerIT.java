@@ -8,6 +8,7 @@ import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.tables.TableUpdater;
 import dev.hookline.tables.UserTables;
 import dev.hookline.testsupport.junit.ServersExtension;
+import dev.hookline.testsupport.junit.Thorough;
 import dev.hookline.testsupport.proxy.ClickHouseProxy;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -48,6 +49,7 @@ class TypedTableFillerIT {
     "true, toDate('2020-01-01') + toIntervalMonth(number), 1",
     "false, toDate('2020-01-01') + toIntervalMonth(number), 1"
   })
+  @Thorough(except = {1, 4})
   void largePayloadsAndManyMonthsDelayOnlyTheirOrganisation(boolean isNew, String time, int size) {
     TypedTableFiller running = shop.newFiller();
     shop.run(BACKLOG.formatted(time, size));

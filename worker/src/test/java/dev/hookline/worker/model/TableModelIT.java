@@ -27,7 +27,10 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class TableModelIT {
   /** The first sequence combines all features but deletions, and the last two delete. */
-  private static final List<Long> FIXED_SEEDS = List.of(3396L, 3397L, 5699L, 9152L);
+  private static final List<Long> FIXED_SEEDS =
+      Boolean.getBoolean("hookline.thorough")
+          ? List.of(3396L, 3397L, 5699L, 9152L)
+          : List.of(3396L, 5699L, 9152L);
 
   private static final long SECONDS = Long.getLong("model.seconds", 3600);
   private static final long SHRINK_SECONDS = Long.getLong("model.shrinkSeconds", 30);

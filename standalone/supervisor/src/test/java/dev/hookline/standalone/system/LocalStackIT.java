@@ -22,6 +22,7 @@ import dev.hookline.standalone.demo.PipelineDemo;
 import dev.hookline.standalone.servers.FileTree;
 import dev.hookline.standalone.servers.launch.CommandOutput;
 import dev.hookline.testsupport.docs.Checkout;
+import dev.hookline.testsupport.junit.Thorough;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -337,6 +338,7 @@ class LocalStackIT {
   /** Returns the webhooks of new issues in a new repository. */
   @Test
   @Order(4)
+  @Thorough
   void theLargestPayloadsReachTheCurrentStateAndPassTheAudit() throws IOException {
     Files.writeString(
         Files.createDirectories(DIRECTORY.resolve(".hookline/conf/tables")).resolve("large.yaml"),

@@ -9,6 +9,7 @@ import dev.hookline.sink.clickhouse.internal.block.SealedBlock;
 import dev.hookline.sink.clickhouse.internal.block.Shard;
 import dev.hookline.sink.clickhouse.internal.client.InsertOutcome.Written;
 import dev.hookline.sink.clickhouse.internal.client.ServerModel.Fault;
+import dev.hookline.testsupport.junit.Thorough;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -56,6 +57,7 @@ class FaultOrdersTest {
 
   @ParameterizedTest
   @CsvSource({"true, false", "false, false", "true, true", "false, true"})
+  @Thorough(except = {1, 3})
   void noBlockIsLostAndAPlainTableGetsItOnce(boolean plain, boolean replicated) throws Exception {
     long histories =
         explore(
@@ -129,6 +131,7 @@ class FaultOrdersTest {
     "true, NO_DIRECTORY",
     "false, NO_DIRECTORY"
   })
+  @Thorough(except = {1, 4})
   void noLifeOfAJobLosesDoublesOrBlocksRows(
       boolean plain, JobLife.Storage storage, @TempDir Path directory) throws Exception {
     // Four steps without a fault of the server, and two steps with one.
