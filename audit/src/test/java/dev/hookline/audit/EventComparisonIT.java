@@ -127,6 +127,7 @@ class EventComparisonIT extends AuditedLog {
   }
 
   @Test
+  @Thorough
   void afterALargeLossOnlyAManualAuditStillLooksForTheRowsOfRedeliveries() throws Exception {
     int lost = EventComparison.MAX_SOUGHT;
     send(IntStream.range(0, lost).mapToObj(n -> "e" + n).toArray(String[]::new));

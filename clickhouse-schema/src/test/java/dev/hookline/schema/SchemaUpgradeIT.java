@@ -9,6 +9,7 @@ import dev.hookline.schema.internal.History;
 import dev.hookline.testsupport.docs.Releases;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -24,6 +25,9 @@ class SchemaUpgradeIT {
       """
       SELECT (SELECT (count(), sum(cityHash64(event_id, ifNull(payload, '')))) FROM normalized_events FINAL),
           (SELECT (count(), sum(cityHash64(reason, ifNull(payload, '')))) FROM rejected_events FINAL)""";
+
+  /** The definitions of a new database, which are the same beside each release. */
+  private static final Map<String, String> CREATED = new HashMap<>();
 
   @TempDir private Path home;
 
@@ -41,7 +45,10 @@ class SchemaUpgradeIT {
           rows(
               released,
               "SELECT name FROM system.tables WHERE database = currentDatabase() AND engine LIKE '%MergeTree'");
-      assertThat(released.migrate("created", PIPELINE).isNewDatabase()).isTrue();
+      if (CREATED.isEmpty()) {
+        assertThat(released.migrate("created", PIPELINE).isNewDatabase()).isTrue();
+        CREATED.putAll(released.definitions("created"));
+      }
       assertThat(released.migrator(NAME, PIPELINE).check()).isEmpty();
 
       if (release.equals(releases().get(0))) {
@@ -51,7 +58,7 @@ class SchemaUpgradeIT {
       }
 
       Map<String, String> upgraded = released.definitions(NAME);
-      assertThat(upgraded).containsAllEntriesOf(released.definitions("created"));
+      assertThat(upgraded).containsAllEntriesOf(CREATED);
       assertThat(upgraded.keySet()).as("the application's tables").containsAll(tables);
       assertThat(rows(released, EVENTS)).isEqualTo(events);
       assertThat(released.migrate(NAME, PIPELINE))

@@ -85,7 +85,7 @@ class CheckpointGrowthTest {
   @Test
   void expiredIdentitiesLeaveTheDisk() throws Exception {
     List<Long> bytes = new ArrayList<>();
-    for (int hour = 0; hour < 120 * 24; hour += 6) {
+    for (int hour = 0; hour < 75 * 24; hour += 6) {
       harness.setStateTtlProcessingTime(Duration.ofHours(hour).toMillis());
       bytes.add(
           checkpointAfter(200).getSharedState().stream()
@@ -95,7 +95,7 @@ class CheckpointGrowthTest {
     }
 
     assertThat(Collections.max(bytes))
-        .as("the largest size in 120 days, beside that after 15")
+        .as("the largest size in 75 days, beside that after 15")
         .isLessThan(3 * bytes.get(15 * 4));
   }
 

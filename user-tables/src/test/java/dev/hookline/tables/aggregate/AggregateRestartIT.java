@@ -6,6 +6,7 @@ import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import dev.hookline.tables.TableUpdater;
 import dev.hookline.tables.typed.OrdersTable;
+import dev.hookline.testsupport.junit.Thorough;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -98,6 +99,7 @@ class AggregateRestartIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "partial: true"})
+  @Thorough(except = 1)
   void aDroppedPartIsFoundThoughAMergeHidesIt(String setting) throws IOException {
     shop.apply(FILE + setting);
     aggregate = AggregateCatalog.list(shop.writer()).get(0);
@@ -134,6 +136,7 @@ class AggregateRestartIT {
         "TRUNCATE TABLE typed_orders",
         "ALTER TABLE typed_orders UPDATE unfit = '' WHERE true SETTINGS mutations_sync = 2"
       })
+  @Thorough(except = {2, 4})
   void aChangeInTheMeantimeCausesARebuild(String change) {
     shop.run("SYSTEM START MERGES " + aggregate.storedName());
     shop.run(change.formatted(aggregate.storedName()));

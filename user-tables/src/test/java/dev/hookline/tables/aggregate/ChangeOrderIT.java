@@ -254,6 +254,7 @@ class ChangeOrderIT {
     "gitea, pull_request, edited, pull_request, from",
     "gitlab, merge_request, update, object_attributes, previous"
   })
+  @Thorough(except = 1)
   void theChangesOfAGitHostTellTheOrderToo(
       String source, String type, String action, String object, String member) throws IOException {
     String body =

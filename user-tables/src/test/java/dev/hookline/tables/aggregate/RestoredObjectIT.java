@@ -106,6 +106,7 @@ class RestoredObjectIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "version: modified"})
+  @Thorough(except = 1)
   void aDeletedObjectWithALaterEventIsCountedUntilItIsRestored(String rule) throws IOException {
     store("order.deleted", 1, null, -1);
     store("order.back", 1, "back", 5);

@@ -8,6 +8,7 @@ import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.tables.TableUpdater;
 import dev.hookline.tables.typed.OrdersTable;
 import dev.hookline.testsupport.junit.ServersExtension;
+import dev.hookline.testsupport.junit.Thorough;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -92,6 +93,7 @@ class ResultOrderIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "partial: true"})
+  @Thorough(except = 1)
   void anySendersLastEventWinsInEveryOrderOfArrival(String rule) throws IOException {
     assertLastEventWins(rule);
   }

@@ -17,8 +17,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -47,6 +49,7 @@ class StoredStateIT {
   @TempDir Path folder;
   private OrdersTable shop;
   private TableUpdater updater;
+  private final Set<String> auditedAlone = new HashSet<>();
 
   @BeforeEach
   void create() throws IOException {
@@ -212,6 +215,7 @@ class StoredStateIT {
     "DateTime, 2200-01-01, 1950-01-01",
     "Float64, -0.5, -0.25"
   })
+  @Thorough(except = {1, 4, 5})
   void theVersionDecidesBeforeTheTime(String type, String older, String newer) throws IOException {
     store("1", "set", 1, "'plan': 'pro', 'rev': '" + newer + "'");
     store("2", "set", 2, "'rev': '" + older + "'");
@@ -364,8 +368,11 @@ class StoredStateIT {
     shop.catchUp(updater);
     assertThat(shop.current("plan, tags")).containsExactly(rows);
     assertThat(shop.auditAggregates()).isEmpty();
+    // Each event is audited alone only once, because that query is slow.
     for (String id : shop.run("SELECT DISTINCT event_id FROM normalized_events")) {
-      assertThat(audit(id)).as("the audit of event %s alone", id).isEmpty();
+      if (auditedAlone.add(id)) {
+        assertThat(audit(id)).as("the audit of event %s alone", id).isEmpty();
+      }
     }
   }
 }

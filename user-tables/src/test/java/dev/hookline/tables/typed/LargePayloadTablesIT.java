@@ -6,6 +6,7 @@ import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.tables.MissingValues;
 import dev.hookline.testsupport.junit.ServersExtension;
+import dev.hookline.testsupport.junit.Thorough;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -27,6 +28,7 @@ class LargePayloadTablesIT {
   }
 
   @Test
+  @Thorough
   void aDraftReadsTheSmallerPayloadsFirstAndOnlySomeLargeOnes() {
     for (int i = 0; i < 4; i++) {
       store("large" + i, "'{\"text\":\"' || repeat(repeat('x', 1024), 21000) || '\"}'", 21_504_011);

@@ -30,7 +30,7 @@ class TableModelIT {
   private static final List<Long> FIXED_SEEDS =
       Boolean.getBoolean("hookline.thorough")
           ? List.of(3396L, 3397L, 5699L, 9152L)
-          : List.of(3396L, 5699L, 9152L);
+          : List.of(5699L, 9152L);
 
   private static final long SECONDS = Long.getLong("model.seconds", 3600);
   private static final long SHRINK_SECONDS = Long.getLong("model.shrinkSeconds", 30);

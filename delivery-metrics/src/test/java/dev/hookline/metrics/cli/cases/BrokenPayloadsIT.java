@@ -21,6 +21,7 @@ import dev.hookline.simulator.organisation.Webhook;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.testsupport.docs.Checkout;
 import dev.hookline.testsupport.junit.ServersExtension;
+import dev.hookline.testsupport.junit.Thorough;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -82,6 +83,7 @@ class BrokenPayloadsIT {
   private int accepted;
 
   @Test
+  @Thorough
   void noScopeFailsAndEachEventKeepsItsRow() throws IOException {
     for (Bodies.Example example : Bodies.githubExamples()) {
       addBroken("github", example.eventType(), example.body(), FAULTS.size());

@@ -4,6 +4,7 @@ import static java.nio.file.StandardCopyOption.COPY_ATTRIBUTES;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hookline.testsupport.junit.Thorough;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -143,6 +144,7 @@ class TestCommandTest {
   /** If the JVM has failed, the failure is also printed at once, before the summary. */
   @ParameterizedTest
   @CsvSource({"-Dskip=true, 1", "-Dcrash=true, 2"})
+  @Thorough(except = 1)
   void aRerunHidesNeitherACrashNorAFailureThatItSkips(String option, int times) throws Exception {
     Run run = test("--long", option);
     assertThat(run.output().lines())
