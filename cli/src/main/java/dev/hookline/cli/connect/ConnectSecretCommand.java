@@ -189,8 +189,8 @@ public abstract class ConnectSecretCommand extends InstallationCommand {
             URL      {url}/webhooks/gitlab/{org}
             Token    {secret}
                      as the signing token, or else as the secret token
-            Trigger  push (all branches), tag push, comments, issues, merge request, job, pipeline,
-                     deployment and releases events
+            Trigger  push (all branches), tag push, comments, issues, confidential issues,
+                     merge request, job, pipeline, deployment and releases events
           """);
     }
 
