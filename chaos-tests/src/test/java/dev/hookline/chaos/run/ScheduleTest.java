@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class ScheduleTest {
 
   @Test
-  void theLongTestsInjectEveryKind() {
+  void theThoroughTestsInjectEveryKind() {
     assertThat(
             List.of(
                 EveryFaultIT.MAIN,

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class UpgradeIT extends UpgradeChecks {
   /**
    * Returns all but the oldest release, newest first, or those of {@code
-   * -Dhookline.releases=0.3.0,0.7.0}.
+   * -Dhookline.releases=0.3.0,0.7.0}. Only the first runs without {@code -Dhookline.thorough=true}.
    */
   static List<String> releases() throws IOException {
     String chosen = System.getProperty("hookline.releases", "");
